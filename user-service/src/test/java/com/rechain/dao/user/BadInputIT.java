@@ -288,9 +288,8 @@ class BadInputIT {
     }
 
     private long accounts() {
-        return primary.call(c ->
-                Sql.of("SELECT COUNT(*) AS n FROM account")
-                        .first(c, row -> row.getLong("n"))
-                        .orElseThrow());
+        return Sql.of("SELECT COUNT(*) AS n FROM account")
+                .first(primary, row -> row.getLong("n"))
+                .orElseThrow();
     }
 }

@@ -23,16 +23,14 @@ final class PartialUploadRows {
     private PartialUploadRows() {}
 
     static int add(Connection connection, PartialUpload upload, Instant now) throws SQLException {
-        return Sql.of(ADD)
-                .with(upload.id(), upload.accountId(), upload.spaceId(), upload.name())
+        return Sql.of(ADD, upload.id(), upload.accountId(), upload.spaceId(), upload.name())
                 .with(upload.length(), now)
                 .update(connection);
     }
 
     static Optional<PartialUpload> find(Connection connection, UUID id, UUID accountId)
             throws SQLException {
-        return Sql.of(FIND)
-                .with(id, accountId)
+        return Sql.of(FIND, id, accountId)
                 .first(
                         connection,
                         row ->
@@ -48,23 +46,23 @@ final class PartialUploadRows {
     /** The incomplete uploads of a person, without the newest {@code kept} ones. */
     static List<UUID> findIncomplete(Connection connection, UUID accountId, int kept)
             throws SQLException {
-        return Sql.of(SELECT_INCOMPLETE).with(accountId, kept).ids(connection);
+        return Sql.of(SELECT_INCOMPLETE, accountId, kept).ids(connection);
     }
 
     static List<UUID> findOlderThan(Connection connection, Instant before, int max)
             throws SQLException {
-        return Sql.of(SELECT_OLDER).with(before, max).ids(connection);
+        return Sql.of(SELECT_OLDER, before, max).ids(connection);
     }
 
     static int markComplete(Connection connection, UUID id, String hash) throws SQLException {
-        return Sql.of("UPDATE upload SET hash = ? WHERE id = ?").with(hash, id).update(connection);
+        return Sql.of("UPDATE upload SET hash = ? WHERE id = ?", hash, id).update(connection);
     }
 
     static int removeAll(Connection connection, UUID accountId) throws SQLException {
-        return Sql.of("DELETE FROM upload WHERE account_id = ?").with(accountId).update(connection);
+        return Sql.of("DELETE FROM upload WHERE account_id = ?", accountId).update(connection);
     }
 
     static int remove(Connection connection, UUID id) throws SQLException {
-        return Sql.of("DELETE FROM upload WHERE id = ?").with(id).update(connection);
+        return Sql.of("DELETE FROM upload WHERE id = ?", id).update(connection);
     }
 }

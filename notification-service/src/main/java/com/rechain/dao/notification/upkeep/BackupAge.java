@@ -33,10 +33,7 @@ class BackupAge {
 
     @Scheduled(every = "1m")
     void read() {
-        last =
-                primary.call(connection ->
-                                Sql.of(LAST).first(connection, row -> Columns.instant(row, 1)))
-                        .orElseThrow();
+        last = Sql.of(LAST).first(primary, row -> Columns.instant(row, 1)).orElseThrow();
     }
 
     /** The age in seconds; NaN until it has been read. */

@@ -61,8 +61,7 @@ final class WebhookRows {
 
     static int add(Connection connection, WebhookView webhook, @Nullable String chatUrl)
             throws SQLException {
-        return Sql.of(ADD)
-                .with(webhook.id(), webhook.spaceId(), webhook.url(), text(webhook.events()))
+        return Sql.of(ADD, webhook.id(), webhook.spaceId(), webhook.url(), text(webhook.events()))
                 .with(webhook.active(), webhook.version(), webhook.createdBy(), webhook.createdAt())
                 .with(webhook.format(), webhook.locale(), chatUrl)
                 .update(connection);
@@ -76,8 +75,7 @@ final class WebhookRows {
     static boolean change(Connection connection, WebhookView webhook, @Nullable String chatUrl)
             throws SQLException {
         boolean isChat = webhook.format().isChat();
-        return Sql.of(CHANGE)
-                        .with(webhook.url(), text(webhook.events()), webhook.active())
+        return Sql.of(CHANGE, webhook.url(), text(webhook.events()), webhook.active())
                         .with(webhook.format(), webhook.locale(), webhook.gone())
                         .with(isChat, chatUrl, isChat && chatUrl == null)
                         .with(webhook.id(), webhook.version() - 1)
@@ -86,22 +84,22 @@ final class WebhookRows {
     }
 
     static int pause(Connection connection, UUID spaceId, UUID createdBy) throws SQLException {
-        return Sql.of(PAUSE).with(spaceId, createdBy).update(connection);
+        return Sql.of(PAUSE, spaceId, createdBy).update(connection);
     }
 
     static int switchOff(Connection connection, UUID id, long version) throws SQLException {
-        return Sql.of(SWITCH_OFF).with(id, version).update(connection);
+        return Sql.of(SWITCH_OFF, id, version).update(connection);
     }
 
     static int delayDeliveries(Connection connection, UUID id, long version, Instant until)
             throws SQLException {
-        return Sql.of(HOLD).with(until, id, version, until).update(connection);
+        return Sql.of(HOLD, until, id, version, until).update(connection);
     }
 
     static boolean remove(Connection connection, UUID spaceId, UUID id) throws SQLException {
-        boolean removed = Sql.of(REMOVE).with(spaceId, id).update(connection) == 1;
+        boolean removed = Sql.of(REMOVE, spaceId, id).update(connection) == 1;
         if (removed) {
-            Sql.of(REMOVE_DELIVERIES).with(id).update(connection);
+            Sql.of(REMOVE_DELIVERIES, id).update(connection);
         }
         return removed;
     }

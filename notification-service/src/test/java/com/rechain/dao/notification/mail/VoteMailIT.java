@@ -167,10 +167,9 @@ class VoteMailIT {
         new Inbox(ada).awaitOne("VOTE_OPENED");
         new Inbox(ada).awaitOne("DELEGATION");
 
-        primary.call(c ->
-                Sql.of("UPDATE summary SET due_at = ?, planned = TRUE WHERE account_id = ?")
-                        .with(Instant.EPOCH, ada)
-                        .update(c));
+        Sql.of("UPDATE summary SET due_at = ?, planned = TRUE WHERE account_id = ?")
+                .with(Instant.EPOCH, ada)
+                .update(primary);
 
         Mail mail = SentMails.saved("summary-en", sent.await(address, "Vote now"));
         assertThat(mail.getSubject())

@@ -42,10 +42,7 @@ class BackupAgeIT {
     }
 
     private void backedUp(@Nullable Instant moment) {
-        primary.call(connection ->
-                Sql.of("UPDATE installation SET backed_up_at = ? WHERE id = 1")
-                        .with(moment)
-                        .update(connection));
+        Sql.of("UPDATE installation SET backed_up_at = ? WHERE id = 1", moment).update(primary);
         age.read();
     }
 }

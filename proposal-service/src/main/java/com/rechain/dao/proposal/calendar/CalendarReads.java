@@ -40,15 +40,13 @@ public class CalendarReads {
 
     List<CalendarEvent> votes(UUID spaceId) {
         return reads.read(connection ->
-                Sql.of(READ)
-                        .with(spaceId, clock.instant().minus(PAST), MAX_VOTES)
+                Sql.of(READ, spaceId, clock.instant().minus(PAST), MAX_VOTES)
                         .list(connection, CalendarReads::vote));
     }
 
     List<CalendarMeeting> meetings(UUID spaceId) {
         return reads.read(connection ->
-                Sql.of(MEETINGS)
-                        .with(spaceId, clock.instant().minus(PAST), MAX_VOTES)
+                Sql.of(MEETINGS, spaceId, clock.instant().minus(PAST), MAX_VOTES)
                         .list(
                                 connection,
                                 row ->

@@ -46,15 +46,13 @@ public class SecretCalendarUrls {
         byte[] bytes = new byte[KEY_BYTES];
         random.nextBytes(bytes);
         String key = Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
-        primary.call(connection ->
-                Sql.of(STORE).with(spaceId, userId, hash(key), clock.instant()).update(connection));
+        Sql.of(STORE, spaceId, userId, hash(key), clock.instant()).update(primary);
         return key;
     }
 
     Optional<CalendarSubscriber> find(String key) {
         return reads.read(connection ->
-                Sql.of(FIND)
-                        .with(hash(key))
+                Sql.of(FIND, hash(key))
                         .first(
                                 connection,
                                 row ->

@@ -139,8 +139,7 @@ public class CommentReads {
         }
         UUID id = after == null ? Ids.BEFORE_ALL : after.uuid(1);
         List<CommentView> comments =
-                Sql.of(READ)
-                        .with(proposalId, createdAt, createdAt, id, limit + 1)
+                Sql.of(READ, proposalId, createdAt, createdAt, id, limit + 1)
                         .list(connection, row -> CommentRows.read(row).view());
         return Page.of(comments, limit, last -> Cursor.encode(last.createdAt(), last.id()));
     }

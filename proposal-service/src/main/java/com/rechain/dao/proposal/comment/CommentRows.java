@@ -41,22 +41,20 @@ public final class CommentRows {
     /** The comment {@code id} if it is a comment on the proposal. */
     public static Optional<StoredComment> find(Connection connection, UUID proposalId, UUID id)
             throws SQLException {
-        return Sql.of(FIND).with(id, proposalId).first(connection, CommentRows::read);
+        return Sql.of(FIND, id, proposalId).first(connection, CommentRows::read);
     }
 
     /** Like {@link #find}, and locks the comment until the transaction ends. */
     public static Optional<StoredComment> lock(Connection connection, UUID proposalId, UUID id)
             throws SQLException {
-        return Sql.of(FIND + " FOR UPDATE")
-                .with(id, proposalId)
-                .first(connection, CommentRows::read);
+        return Sql.of(FIND + " FOR UPDATE", id, proposalId).first(connection, CommentRows::read);
     }
 
     /** Replaces the text, and saves the old one as a revision. */
     public static int edit(Connection connection, StoredComment comment, String body, Instant now)
             throws SQLException {
         saveRevision(connection, comment);
-        return Sql.of(EDIT).with(body, now, comment.id()).update(connection);
+        return Sql.of(EDIT, body, now, comment.id()).update(connection);
     }
 
     /**
@@ -75,25 +73,25 @@ public final class CommentRows {
         if (keepForModerators) {
             saveRevision(connection, comment);
         } else {
-            Sql.of(ERASE).with(comment.id()).update(connection);
+            Sql.of(ERASE, comment.id()).update(connection);
         }
-        return Sql.of(TAKE_DOWN).with(now, by, comment.id()).update(connection);
+        return Sql.of(TAKE_DOWN, now, by, comment.id()).update(connection);
     }
 
     /** Hides the text from everyone but moderators. */
     public static int hide(Connection connection, UUID id, String reason, Instant now)
             throws SQLException {
-        return Sql.of(HIDE).with(now, reason, id).update(connection);
+        return Sql.of(HIDE, now, reason, id).update(connection);
     }
 
     public static int show(Connection connection, UUID id) throws SQLException {
-        return Sql.of(SHOW).with(id).update(connection);
+        return Sql.of(SHOW, id).update(connection);
     }
 
     /** Settles the reports of the comment. Returns how many were not settled yet. */
     public static int settleReports(Connection connection, UUID id, Instant now)
             throws SQLException {
-        return Sql.of(SETTLE_REPORTS).with(now, id).update(connection);
+        return Sql.of(SETTLE_REPORTS, now, id).update(connection);
     }
 
     static StoredComment read(ResultSet row) throws SQLException {
@@ -113,8 +111,7 @@ public final class CommentRows {
 
     private static void saveRevision(Connection connection, StoredComment comment)
             throws SQLException {
-        Sql.of(SAVE_REVISION)
-                .with(comment.id(), comment.revision(), comment.body(), comment.writtenAt())
+        Sql.of(SAVE_REVISION, comment.id(), comment.revision(), comment.body(), comment.writtenAt())
                 .update(connection);
     }
 }

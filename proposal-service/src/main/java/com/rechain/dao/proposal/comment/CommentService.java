@@ -161,7 +161,6 @@ public class CommentService {
     }
 
     private boolean isReported(StoredComment comment) {
-        return primary.call(connection ->
-                Sql.of(REPORT).with(comment.id()).first(connection, row -> true).isPresent());
+        return Sql.of(REPORT, comment.id()).exists(primary);
     }
 }

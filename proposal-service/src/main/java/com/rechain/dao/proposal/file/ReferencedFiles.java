@@ -89,7 +89,7 @@ public class ReferencedFiles {
         hashes.removeAll(fileHashes(connection, proposalId, subjectId));
         int added = 0;
         for (String hash : hashes) {
-            added += Sql.of(ADD).with(proposalId, subjectId, hash).update(connection);
+            added += Sql.of(ADD, proposalId, subjectId, hash).update(connection);
         }
         return added;
     }
@@ -99,17 +99,16 @@ public class ReferencedFiles {
     public void addToMeeting(UUID meetingId, String texts) {
         Collection<FileKey> files = FileReferences.in(texts);
         if (!files.isEmpty()) {
-            primary.call(connection ->
-                    Sql.of(ADD_TO_MEETING)
-                            .rows(files, file -> Sql.row(meetingId, file.hash()))
-                            .update(connection));
+            Sql.of(ADD_TO_MEETING)
+                    .rows(files, file -> Sql.row(meetingId, file.hash()))
+                    .update(primary);
         }
     }
 
     /** Removes the references of a comment whose texts were erased. */
     @Transactional(TxType.MANDATORY)
     public void deleteReferences(UUID proposalId, UUID commentId) {
-        primary.call(Sql.of(DELETE).with(proposalId, commentId)::update);
+        Sql.of(DELETE, proposalId, commentId).update(primary);
     }
 
     public List<String> fileHashes(UUID proposalId, UUID commentId) {
@@ -118,15 +117,13 @@ public class ReferencedFiles {
 
     /** The files of a comment to which no other readable text of the space refers. */
     public List<String> usedOnlyBy(UUID spaceId, UUID proposalId, UUID commentId) {
-        return primary.call(connection ->
-                Sql.of(FIND_USED_ONLY_BY)
-                        .with(proposalId, commentId, spaceId, spaceId)
-                        .list(connection, row -> row.getString(1)));
+        return Sql.of(FIND_USED_ONLY_BY, proposalId, commentId, spaceId, spaceId)
+                .list(primary, row -> row.getString(1));
     }
 
     /** The published proposals of a space whose texts refer to a file. */
     public List<UUID> proposalsWith(UUID spaceId, FileKey file) {
-        return primary.call(Sql.of(PUBLISHED).with(file.hash(), spaceId, REHEARSAL_AUTHOR_ID)::ids);
+        return Sql.of(PUBLISHED, file.hash(), spaceId, REHEARSAL_AUTHOR_ID).ids(primary);
     }
 
     /** Filters the requested files to the ones in use. */
@@ -136,9 +133,7 @@ public class ReferencedFiles {
             List<String> keys = request.keys();
             if (!keys.isEmpty()) {
                 used.addAll(
-                        Sql.of(IN_MEETINGS)
-                                .add(Sql.marks(keys.size()), keys.toArray())
-                                .list(connection, row -> row.getString(1)));
+                        Sql.of(IN_MEETINGS).inList(keys).list(connection, row -> row.getString(1)));
             }
             return new FileUseView(List.copyOf(used));
         });
@@ -146,8 +141,7 @@ public class ReferencedFiles {
 
     private static List<String> fileHashes(Connection connection, UUID proposalId, UUID subjectId)
             throws SQLException {
-        return Sql.of(FIND_BY_SUBJECT)
-                .with(proposalId, subjectId)
+        return Sql.of(FIND_BY_SUBJECT, proposalId, subjectId)
                 .list(connection, row -> row.getString(1));
     }
 }

@@ -54,7 +54,7 @@ public class MeetingRows {
     }
 
     public Optional<Meeting> find(Connection connection, UUID id) throws SQLException {
-        return Sql.of(FIND).with(id).first(connection, this::read);
+        return Sql.of(FIND, id).first(connection, this::read);
     }
 
     public Meeting read(ResultSet row) throws SQLException {
@@ -67,20 +67,18 @@ public class MeetingRows {
 
     /** The meetings of a space that can still open a vote. They are loaded one by one. */
     public Stream<Meeting> unfinished(UUID spaceId) {
-        return primary.call(Sql.of(UNFINISHED).with(spaceId)::ids).stream()
+        return Sql.of(UNFINISHED, spaceId).ids(primary).stream()
                 .flatMap(id -> findOnPrimary(id).stream());
     }
 
     Optional<Meeting> lock(UUID id) {
-        return primary.call(connection -> Sql.of(LOCK).with(id).first(connection, this::read));
+        return Sql.of(LOCK, id).first(primary, this::read);
     }
 
     int countCreatedSince(UUID spaceId, Instant since) {
-        return primary.call(connection ->
-                Sql.of(COUNT_SINCE)
-                        .with(spaceId, since)
-                        .first(connection, row -> row.getInt(1))
-                        .orElseThrow());
+        return Sql.of(COUNT_SINCE, spaceId, since)
+                .first(primary, row -> row.getInt(1))
+                .orElseThrow();
     }
 
     void insert(Meeting meeting, Instant now) {
@@ -94,19 +92,17 @@ public class MeetingRows {
     }
 
     public void delete(UUID id) {
-        primary.call(Sql.of(DELETE).with(id)::update);
+        Sql.of(DELETE, id).update(primary);
     }
 
     private void write(String sql, Meeting meeting, Object... lastValues) {
         MeetingDetails details = meeting.details();
         String document = UncheckedJson.text(json, meeting);
-        primary.call(
-                Sql.of(sql)
-                                .with(meeting.state(), details.title(), details.form())
-                                .with(details.startsAt(), details.endsAt(), details.place())
-                                .with(meeting.version(), document)
-                                .with(lastValues)
-                        ::update);
+        Sql.of(sql, meeting.state(), details.title(), details.form())
+                .with(details.startsAt(), details.endsAt(), details.place())
+                .with(meeting.version(), document)
+                .with(lastValues)
+                .update(primary);
         if (meeting.textVersion() == meeting.version()) {
             files.addToMeeting(meeting.id(), document);
         }
@@ -116,9 +112,7 @@ public class MeetingRows {
         Set<UUID> added = people(meeting);
         added.removeAll(known);
         if (!added.isEmpty()) {
-            primary.call(
-                    Sql.of(ADD_PEOPLE).rows(added, person -> Sql.row(meeting.id(), person))
-                            ::update);
+            Sql.of(ADD_PEOPLE).rows(added, person -> Sql.row(meeting.id(), person)).update(primary);
         }
     }
 

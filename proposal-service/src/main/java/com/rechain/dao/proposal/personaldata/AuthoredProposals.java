@@ -56,8 +56,7 @@ class AuthoredProposals implements PersonalData {
 
     private static PageQuery<OwnWording> wordings(UUID proposalId) {
         return (connection, last) ->
-                Sql.of(WORDINGS)
-                        .with(proposalId, last == null ? 0 : last.revision())
+                Sql.of(WORDINGS, proposalId, last == null ? 0 : last.revision())
                         .list(
                                 connection,
                                 row ->

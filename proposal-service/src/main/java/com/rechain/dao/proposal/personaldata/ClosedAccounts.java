@@ -35,6 +35,6 @@ class ClosedAccounts implements PersonalDataRemoval {
     }
 
     private void delete(String sql, UUID personId) {
-        primary.call(Sql.of(sql).with(personId)::update);
+        Sql.of(sql, personId).update(primary);
     }
 }

@@ -40,8 +40,7 @@ class SignaturesAndCalendars implements PersonalData {
 
     private static PageQuery<OwnSignature> signatures(UUID personId) {
         return (connection, last) ->
-                Sql.of(SIGNATURES)
-                        .with(personId, last == null ? Ids.BEFORE_ALL : last.proposalId())
+                Sql.of(SIGNATURES, personId, last == null ? Ids.BEFORE_ALL : last.proposalId())
                         .list(
                                 connection,
                                 row ->
@@ -52,8 +51,7 @@ class SignaturesAndCalendars implements PersonalData {
 
     private static PageQuery<OwnCalendar> calendars(UUID personId) {
         return (connection, last) ->
-                Sql.of(CALENDARS)
-                        .with(personId, last == null ? Ids.BEFORE_ALL : last.spaceId())
+                Sql.of(CALENDARS, personId, last == null ? Ids.BEFORE_ALL : last.spaceId())
                         .list(
                                 connection,
                                 row ->

@@ -61,8 +61,7 @@ class WrittenComments implements PersonalData {
 
     private static PageQuery<EarlierText> earlier(UUID commentId) {
         return (connection, last) ->
-                Sql.of(EARLIER)
-                        .with(commentId, last == null ? 0 : last.revision())
+                Sql.of(EARLIER, commentId, last == null ? 0 : last.revision())
                         .list(
                                 connection,
                                 row ->

@@ -122,12 +122,12 @@ public class ProposalRepository implements PanacheRepositoryBase<Proposal, UUID>
 
     /** Builds a query that returns a row if {@link #lockDueStarts} would find one. */
     public static List<Sql> anyDueStart(Instant now) {
-        return List.of(Sql.of(ANY_DUE_START).with(now, now));
+        return List.of(Sql.of(ANY_DUE_START, now, now));
     }
 
     /** Builds a query that returns a row if {@link #lockDueExecutions} would find one. */
     public static List<Sql> anyDueExecution(Instant now) {
-        return List.of(Sql.of(ANY_DUE_EXECUTION).with(now));
+        return List.of(Sql.of(ANY_DUE_EXECUTION, now));
     }
 
     public List<UUID> draftsOf(UUID authorId) {

@@ -32,7 +32,7 @@ public final class ProposalRows {
     }
 
     public static Optional<ProposalRow> find(Connection connection, UUID id) throws SQLException {
-        return Sql.of(FIND).with(id).first(connection, ProposalRows::read);
+        return Sql.of(FIND, id).first(connection, ProposalRows::read);
     }
 
     /** The proposal in the current row of a query result, which must have all columns. */

@@ -50,8 +50,7 @@ public class VersionReads {
         Integer published = row.revisions().published();
         int lowest = row.isWrittenBy(viewer) || published == null ? 0 : published;
         List<VersionView> versions =
-                Sql.of(READ)
-                        .with(row.id(), lowest, below, limit + 1)
+                Sql.of(READ, row.id(), lowest, below, limit + 1)
                         .list(connection, version -> view(version, published));
         return Page.of(versions, limit, last -> Cursor.encode(last.revision()));
     }

@@ -118,9 +118,8 @@ class RehearsalIT {
         FileKey file = new FileKey("rehearse".repeat(4), null);
         UUID published = Fixture.aPublished(club.space.id(), club.admin);
         for (UUID id : List.of(vote, published)) {
-            primary.call(
-                    Sql.of("INSERT INTO file_reference VALUES (?, ?, ?)").with(id, id, file.hash())
-                            ::update);
+            Sql.of("INSERT INTO file_reference VALUES (?, ?, ?)", id, id, file.hash())
+                    .update(primary);
         }
 
         assertThat(files.proposalsWith(club.space.id(), file)).containsExactly(published);
@@ -128,11 +127,9 @@ class RehearsalIT {
 
     @Test
     void anEndedOneIsGoneWithinHoursEvenIfAnOlderOneCannotBeDeleted() {
-        primary.call(
-                Sql.of(
-                                        "INSERT INTO comment (id, proposal_id, author_id, created_at) VALUES (?, ?, ?, ?)")
-                                .with(vote, vote, club.member, Instant.now())
-                        ::update);
+        Sql.of("INSERT INTO comment (id, proposal_id, author_id, created_at) VALUES (?, ?, ?, ?)")
+                .with(vote, vote, club.member, Instant.now())
+                .update(primary);
         Club younger = new Club(users.aSpace()).noticed().rehearsed();
         as(club.secretary).delete(club.path()).then().statusCode(204);
         as(younger.secretary).delete(younger.path()).then().statusCode(204);
@@ -142,7 +139,7 @@ class RehearsalIT {
             scheduler.tick();
         } finally {
             clock.run();
-            primary.call(Sql.of("DELETE FROM comment WHERE id = ?").with(vote)::update);
+            Sql.of("DELETE FROM comment WHERE id = ?", vote).update(primary);
         }
 
         Club.internal().get("/internal/v1/meetings/" + younger.id()).then().statusCode(404);
@@ -158,8 +155,7 @@ class RehearsalIT {
                             AND DELETE_RULE <> 'CASCADE'
                         """);
 
-        List<String> tables =
-                primary.call(connection -> restricting.list(connection, row -> row.getString(1)));
+        List<String> tables = restricting.list(primary, row -> row.getString(1));
 
         assertThat(tables)
                 .as("a new table must cascade, or RehearsalScheduler must delete its rows")

@@ -25,14 +25,10 @@ class UnderWayIT {
         assertThat(isUnderWay(club)).isTrue();
 
         Club postal = new Club(users.aSpace()).postal().noticed();
-        primary.call(
-                Sql.of("UPDATE meeting SET state = 'FINISHED' WHERE id = ?").with(postal.id())
-                        ::update);
+        Sql.of("UPDATE meeting SET state = 'FINISHED' WHERE id = ?", postal.id()).update(primary);
         assertThat(isUnderWay(postal)).isTrue();
-        primary.call(
-                Sql.of("UPDATE proposal SET status = 'CANCELED' WHERE space_id = ?")
-                                .with(postal.space.id())
-                        ::update);
+        Sql.of("UPDATE proposal SET status = 'CANCELED' WHERE space_id = ?", postal.space.id())
+                .update(primary);
         assertThat(isUnderWay(postal)).isFalse();
     }
 

@@ -86,12 +86,11 @@ class PersonalDataIT {
         act(ada, published, other, "report");
         act(moderator, published, mine, "hide");
         calendar(ada, space);
-        primary.call(connection ->
-                Sql.of(
-                                "INSERT INTO proposal_signature (proposal_id, user_id, signed_at)"
-                                        + " VALUES (?, ?, ?)")
-                        .with(published, ada, Instant.EPOCH)
-                        .update(connection));
+        Sql.of(
+                        "INSERT INTO proposal_signature (proposal_id, user_id, signed_at)"
+                                + " VALUES (?, ?, ?)")
+                .with(published, ada, Instant.EPOCH)
+                .update(primary);
 
         JsonPath data = data(ada);
 

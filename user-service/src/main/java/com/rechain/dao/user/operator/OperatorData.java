@@ -46,8 +46,7 @@ class OperatorData implements PersonalData {
         document.value(
                 "operatorSince",
                 document.read(connection ->
-                                Sql.of(APPOINTED)
-                                        .with(personId)
+                                Sql.of(APPOINTED, personId)
                                         .first(
                                                 connection,
                                                 row -> Columns.instant(row, "appointed_at")))
@@ -59,8 +58,7 @@ class OperatorData implements PersonalData {
         return (connection, last) -> {
             Instant recordedAt = last == null ? BEGINNING : last.recordedAt();
             UUID id = last == null ? Ids.BEFORE_ALL : last.id();
-            return Sql.of(ENTRIES)
-                    .with(personId, recordedAt, recordedAt, id)
+            return Sql.of(ENTRIES, personId, recordedAt, recordedAt, id)
                     .list(connection, OperatorData::entry);
         };
     }

@@ -36,12 +36,11 @@ class OperatorRows {
 
     /** The account with this id, if it is active and can sign in. */
     Optional<OperatorAccount> find(UUID accountId) {
-        return primary.call(c ->
-                Sql.of(SELECT)
-                        .where("a.id = ?", accountId)
-                        .where("a.status = 'ACTIVE'")
-                        .where("a.home_space_id IS NULL")
-                        .first(c, OperatorRows::account));
+        return Sql.of(SELECT)
+                .where("a.id = ?", accountId)
+                .where("a.status = 'ACTIVE'")
+                .where("a.home_space_id IS NULL")
+                .first(primary, OperatorRows::account);
     }
 
     /** The active accounts that were appointed, or have one of these handles or email addresses. */
@@ -56,44 +55,36 @@ class OperatorRows {
                         .add(ids)
                         .add(") candidate ON candidate.id = a.id")
                         .add(" WHERE a.status = 'ACTIVE'");
-        return primary.call(c -> list.list(c, OperatorRows::account));
+        return list.list(primary, OperatorRows::account);
     }
 
     private static void addAccounts(Sql ids, String column, Collection<String> values) {
         if (!values.isEmpty()) {
-            ids.add(
-                    " UNION SELECT id FROM account WHERE "
-                            + column
-                            + " IN "
-                            + Sql.marks(values.size()),
-                    values.toArray());
+            ids.add(" UNION SELECT id FROM account WHERE " + column + " IN ").inList(values);
         }
     }
 
     /** Locks all rows, to serialize appointments and dismissals. */
     void lock() {
-        primary.call(c ->
-                Sql.of("SELECT account_id FROM platform_operator ORDER BY account_id FOR UPDATE")
-                        .list(c, row -> Columns.id(row, "account_id")));
+        Sql.of("SELECT account_id FROM platform_operator ORDER BY account_id FOR UPDATE")
+                .list(primary, row -> Columns.id(row, "account_id"));
     }
 
     /** Returns false if the account was appointed before. */
     boolean appoint(UUID accountId, UUID by, Instant now) {
-        return primary.call(c -> Sql.of(APPOINT).with(accountId, by, now).update(c)) == 1;
+        return Sql.of(APPOINT, accountId, by, now).update(primary) == 1;
     }
 
     /** Returns false if the account was not appointed. */
     boolean dismiss(UUID accountId) {
-        return primary.call(c ->
-                Sql.of("DELETE FROM platform_operator WHERE account_id = ?")
-                        .with(accountId)
-                        .update(c))
+        return Sql.of("DELETE FROM platform_operator WHERE account_id = ?", accountId)
+                        .update(primary)
                 == 1;
     }
 
     /** Records that an operator's handle was freed, so that its next owner is no operator. */
     void recordFormerHandle(String handle, Instant now) {
-        primary.call(c -> Sql.of(RELEASE).with(handle, now).update(c));
+        Sql.of(RELEASE, handle, now).update(primary);
     }
 
     private static OperatorAccount account(ResultSet row) throws SQLException {

@@ -27,10 +27,9 @@ public class Mailbox {
 
     /** The ids of all links of this kind to {@code address}, the newest first. */
     public List<UUID> links(String address, LinkKind kind) {
-        return primary.call(c ->
-                Sql.of("SELECT id FROM mail_link WHERE address = ? AND kind = ? ORDER BY id DESC")
-                        .with(address, kind)
-                        .list(c, row -> Columns.id(row, "id")));
+        return Sql.of("SELECT id FROM mail_link WHERE address = ? AND kind = ? ORDER BY id DESC")
+                .with(address, kind)
+                .list(primary, row -> Columns.id(row, "id"));
     }
 
     /** The path of the newest link of this kind to {@code address}, which must be open. */
@@ -68,9 +67,7 @@ public class Mailbox {
 
     /** Marks the address of an account as confirmed, without a mail. */
     public static void markConfirmed(Primary primary, String handle) {
-        primary.call(c ->
-                Sql.of("UPDATE account SET email_verified_at = ? WHERE handle = ?")
-                        .with(Instant.EPOCH, handle)
-                        .update(c));
+        Sql.of("UPDATE account SET email_verified_at = ? WHERE handle = ?", Instant.EPOCH, handle)
+                .update(primary);
     }
 }

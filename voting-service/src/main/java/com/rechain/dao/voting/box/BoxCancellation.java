@@ -56,7 +56,7 @@ public final class BoxCancellation {
     /** Cancels a box, and appends the given record to the public log. */
     public static boolean cancel(Connection connection, VoteRecord cancellation)
             throws SQLException {
-        Sql.of(DROP_ELECTORATE).with(cancellation.proposalId()).update(connection);
+        Sql.of(DROP_ELECTORATE, cancellation.proposalId()).update(connection);
         boolean canceled = BoxRows.cancel(connection, cancellation.proposalId());
         if (canceled) {
             LogRecordRows.append(connection, cancellation);

@@ -77,8 +77,7 @@ public final class BoxRows {
     public static void insert(Connection connection, Box box, @Nullable String title)
             throws SQLException {
         MeetingPart meeting = box.meeting();
-        Sql.of(INSERT)
-                .with(box.proposalId(), box.spaceId(), TextListJson.json(box.choices()))
+        Sql.of(INSERT, box.proposalId(), box.spaceId(), TextListJson.json(box.choices()))
                 .with(box.rules().canonical(), box.rulesHash(), box.startsAt())
                 .with(box.scheduledEnd(), box.scheduledEnd(), box.publishedAt())
                 .with(TextListJson.json(box.labels()), title)
@@ -91,23 +90,23 @@ public final class BoxRows {
     /** Adds the title of the proposal; an existing one does not change. */
     public static void addTitle(Connection connection, UUID proposalId, String title)
             throws SQLException {
-        Sql.of(ADD_TITLE).with(title, proposalId).update(connection);
+        Sql.of(ADD_TITLE, title, proposalId).update(connection);
     }
 
     /** Marks a box as the runoff of an earlier vote. */
     static void setRunoffOf(Connection connection, UUID proposalId, UUID firstId)
             throws SQLException {
-        Sql.of(SET_RUNOFF_OF).with(firstId, proposalId).update(connection);
+        Sql.of(SET_RUNOFF_OF, firstId, proposalId).update(connection);
     }
 
     /** The first round of this runoff; empty if the vote is not a runoff. */
     public static Optional<UUID> runoffOf(Connection connection, UUID proposalId)
             throws SQLException {
-        return Sql.of(RUNOFF_OF).with(proposalId).first(connection, row -> Columns.id(row, 1));
+        return Sql.of(RUNOFF_OF, proposalId).first(connection, row -> Columns.id(row, 1));
     }
 
     public static Optional<Box> find(Connection connection, UUID proposalId) throws SQLException {
-        return Sql.of(FIND).with(proposalId).first(connection, BoxRows::read);
+        return Sql.of(FIND, proposalId).first(connection, BoxRows::read);
     }
 
     public static Optional<BoxStatus> status(Connection connection, UUID proposalId)
@@ -158,7 +157,7 @@ public final class BoxRows {
     public static boolean changeState(
             Connection connection, UUID proposalId, BoxState from, BoxState to)
             throws SQLException {
-        return Sql.of(CHANGE_STATE).with(to, proposalId, from).update(connection) == 1;
+        return Sql.of(CHANGE_STATE, to, proposalId, from).update(connection) == 1;
     }
 
     /**
@@ -168,17 +167,17 @@ public final class BoxRows {
      */
     public static boolean markOpen(Connection connection, UUID proposalId, boolean votersListed)
             throws SQLException {
-        return Sql.of(BEGIN).with(votersListed, proposalId).update(connection) == 1;
+        return Sql.of(BEGIN, votersListed, proposalId).update(connection) == 1;
     }
 
     /** A query that returns a row if an open or tallying vote ended by {@code endedBy}. */
     public static Sql anyEnded(Instant endedBy) {
-        return Sql.of(ANY_ENDED).with(endedBy);
+        return Sql.of(ANY_ENDED, endedBy);
     }
 
     /** Moves the end of an open box. The transaction must hold its lock. */
     public static void moveEnd(Connection connection, WindowMoved moved) throws SQLException {
-        Sql move = Sql.of(MOVE_END).with(moved.endsAt(), moved.reason(), moved.proposalId());
+        Sql move = Sql.of(MOVE_END, moved.endsAt(), moved.reason(), moved.proposalId());
         if (move.update(connection) != 1) {
             throw new SQLException("a box was not open although it was locked");
         }
@@ -187,33 +186,33 @@ public final class BoxRows {
     /** Closes a box whose ballots are final; returns false if it is in another state. */
     public static boolean close(Connection connection, UUID proposalId, String outcome)
             throws SQLException {
-        return Sql.of(CLOSE).with(outcome, proposalId).update(connection) == 1;
+        return Sql.of(CLOSE, outcome, proposalId).update(connection) == 1;
     }
 
     /** Cancels a vote without a result; returns false if it has one. */
     public static boolean cancel(Connection connection, UUID proposalId) throws SQLException {
-        return Sql.of(CANCEL).with(proposalId).update(connection) == 1;
+        return Sql.of(CANCEL, proposalId).update(connection) == 1;
     }
 
     /** Records the veto or cancellation of a closed vote. Its result is kept. */
     public static int markStopped(Connection connection, UUID proposalId, String stoppedAs)
             throws SQLException {
-        return Sql.of(MARK_STOPPED).with(stoppedAs, proposalId).update(connection);
+        return Sql.of(MARK_STOPPED, stoppedAs, proposalId).update(connection);
     }
 
     /** Boxes in {@code state} whose window ended at or before {@code endedBy}, oldest first. */
     public static List<UUID> findEnded(
             Connection connection, BoxState state, Instant endedBy, int limit) throws SQLException {
-        return Sql.of(ENDED).with(state, endedBy, limit).ids(connection);
+        return Sql.of(ENDED, state, endedBy, limit).ids(connection);
     }
 
     /** Boxes that accept ballots, sorted by their end. */
     public static List<UUID> findOpen(Connection connection, int limit) throws SQLException {
-        return Sql.of(OPEN).with(limit).ids(connection);
+        return Sql.of(OPEN, limit).ids(connection);
     }
 
     private static Sql statuses(Collection<UUID> ids, String lock) {
-        return Sql.of(STATUS + "IN ").add(Sql.marks(ids.size()), ids.toArray()).add(lock);
+        return Sql.of(STATUS + "IN ").inList(ids).add(lock);
     }
 
     private static BoxStatus status(ResultSet row) throws SQLException {

@@ -35,7 +35,7 @@ public class VoteTitleLookup {
     /** The title of one proposal; null if it cannot be found at the moment. */
     public @Nullable String find(UUID proposalId) {
         return reads.read(connection ->
-                        Sql.of(TITLE).with(proposalId).first(connection, row -> row.getString(1)))
+                        Sql.of(TITLE, proposalId).first(connection, row -> row.getString(1)))
                 .orElseGet(() -> fetchAndStore(List.of(proposalId)).get(proposalId));
     }
 

@@ -85,10 +85,8 @@ class LogIT {
         votes.cancel(proposal);
 
         List<String> kinds =
-                primary.call(connection ->
-                        Sql.of("SELECT kind FROM log_record WHERE proposal_id = ?")
-                                .with(proposal.id())
-                                .list(connection, row -> row.getString(1)));
+                Sql.of("SELECT kind FROM log_record WHERE proposal_id = ?", proposal.id())
+                        .list(primary, row -> row.getString(1));
         assertThat(kinds).containsExactlyInAnyOrder("PUBLISHED", "ELECTORATE", "CANCELED");
     }
 

@@ -20,26 +20,25 @@ final class DeletionQueueRows {
     private DeletionQueueRows() {}
 
     static int add(Connection connection, UUID id, Instant dueAt) throws SQLException {
-        return Sql.of(ADD).with(id, dueAt).update(connection);
+        return Sql.of(ADD, id, dueAt).update(connection);
     }
 
     static int remove(Connection connection, UUID id) throws SQLException {
-        return Sql.of("DELETE FROM discarded_content WHERE id = ?").with(id).update(connection);
+        return Sql.of("DELETE FROM discarded_content WHERE id = ?", id).update(connection);
     }
 
     /** Removes a processed entry, unless it was added again meanwhile. */
     static int finish(Connection connection, UUID id, Instant leaseEnd) throws SQLException {
-        return Sql.of("DELETE FROM discarded_content WHERE id = ? AND due_at = ?")
-                .with(id, leaseEnd)
+        return Sql.of("DELETE FROM discarded_content WHERE id = ? AND due_at = ?", id, leaseEnd)
                 .update(connection);
     }
 
     /** Leases the oldest due entry until {@code until}. */
     static Optional<UUID> claim(Connection connection, Instant now, Instant until)
             throws SQLException {
-        Optional<UUID> due = Sql.of(DUE).with(now).first(connection, row -> Columns.id(row, 1));
+        Optional<UUID> due = Sql.of(DUE, now).first(connection, row -> Columns.id(row, 1));
         if (due.isPresent()) {
-            Sql.of(CLAIM).with(until, due.get()).update(connection);
+            Sql.of(CLAIM, until, due.get()).update(connection);
         }
         return due;
     }

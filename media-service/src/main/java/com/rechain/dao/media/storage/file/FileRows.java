@@ -67,7 +67,7 @@ final class FileRows {
                 ? List.of()
                 : Sql.of(SELECT)
                         .add(" WHERE hash IN ")
-                        .add(Sql.marks(hashes.size()), hashes.toArray())
+                        .inList(hashes)
                         .list(connection, FileRows::read);
     }
 
@@ -78,8 +78,7 @@ final class FileRows {
      */
     static boolean add(Connection connection, MediaFile file, Instant checkAt) throws SQLException {
         FileKey.Picture picture = file.key().picture();
-        return Sql.of(ADD)
-                        .with(file.id(), file.key().hash(), file.spaceId(), file.uploaderId())
+        return Sql.of(ADD, file.id(), file.key().hash(), file.spaceId(), file.uploaderId())
                         .with(file.name(), file.contentType(), file.bytes())
                         .with(
                                 picture == null ? null : picture.width(),
@@ -99,15 +98,13 @@ final class FileRows {
     static boolean renewRetention(
             Connection connection, String hash, UUID senderId, Instant checkAt, Instant sharedUntil)
             throws SQLException {
-        return Sql.of(RENEW_RETENTION).with(checkAt, senderId, sharedUntil, hash).update(connection)
-                > 0;
+        return Sql.of(RENEW_RETENTION, checkAt, senderId, sharedUntil, hash).update(connection) > 0;
     }
 
     /** Locks a file's row; returns whether another user's recent upload protects it. */
     static boolean lockAndCheckShared(Connection connection, UUID id, Instant now)
             throws SQLException {
-        return Sql.of(SHARED_UNTIL)
-                .with(id)
+        return Sql.of(SHARED_UNTIL, id)
                 .first(
                         connection,
                         row -> {
@@ -119,12 +116,12 @@ final class FileRows {
 
     /** Deletes a file, unless a moderator has removed it. */
     static boolean remove(Connection connection, UUID id) throws SQLException {
-        return Sql.of(REMOVE).with(id).update(connection) > 0;
+        return Sql.of(REMOVE, id).update(connection) > 0;
     }
 
     /** Marks a file as removed by a moderator. */
     static boolean ban(Connection connection, UUID id) throws SQLException {
-        return Sql.of(BAN).with(id).update(connection) > 0;
+        return Sql.of(BAN, id).update(connection) > 0;
     }
 
     /** A user's profile pictures, except those removed by a moderator. */
@@ -140,7 +137,7 @@ final class FileRows {
     /** Removes a user's id from their files, and schedules the check for unused ones. */
     static int anonymizeUploader(Connection connection, UUID personId, Instant now)
             throws SQLException {
-        return Sql.of(ANONYMIZE_UPLOADER).with(now, now, now, now, personId).update(connection);
+        return Sql.of(ANONYMIZE_UPLOADER, now, now, now, now, personId).update(connection);
     }
 
     static int changeState(
@@ -154,7 +151,7 @@ final class FileRows {
                 ? 0
                 : Sql.of("UPDATE file SET state = ? WHERE space_id = ? AND state = ? AND hash IN ")
                         .with(to, spaceId, from)
-                        .add(Sql.marks(hashes.size()), hashes.toArray())
+                        .inList(hashes)
                         .update(connection);
     }
 

@@ -61,7 +61,7 @@ public class ReadableFiles {
         }
         // Drops keys whose hash matches but whose size or colour does not.
         return Sql.of(FIND)
-                .add(Sql.marks(keys.size()), keys.stream().map(FileKey::hash).toArray())
+                .inList(keys.stream().map(FileKey::hash).toList())
                 .list(connection, ReadableFiles::read)
                 .stream()
                 .filter(file -> keys.contains(file.key()))

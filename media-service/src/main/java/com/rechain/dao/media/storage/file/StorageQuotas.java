@@ -55,10 +55,8 @@ public class StorageQuotas {
             throws SQLException {
         LocalDate today = LocalDate.now(clock);
         return exceeded(
-                queryBytes(connection, Sql.of(SELECT_PERSON_USAGE).with(today, personId)),
-                spaceId == null
-                        ? 0
-                        : queryBytes(connection, Sql.of(SELECT_SPACE_USAGE).with(spaceId)),
+                queryBytes(connection, Sql.of(SELECT_PERSON_USAGE, today, personId)),
+                spaceId == null ? 0 : queryBytes(connection, Sql.of(SELECT_SPACE_USAGE, spaceId)),
                 bytes);
     }
 
@@ -71,14 +69,14 @@ public class StorageQuotas {
             throws SQLException {
         LocalDate today = LocalDate.now(clock);
         long spaceBytes = spaceId == null ? 0 : lock(connection, spaceId);
-        Sql.of(ADD_PERSON).with(personId, today).update(connection);
+        Sql.of(ADD_PERSON, personId, today).update(connection);
         long userBytesToday =
-                queryBytes(connection, Sql.of(SELECT_PERSON_USAGE).with(today, personId).add(LOCK));
+                queryBytes(connection, Sql.of(SELECT_PERSON_USAGE, today, personId).add(LOCK));
         Optional<Problem> exceeded = exceeded(userBytesToday, spaceBytes, bytes);
         if (exceeded.isEmpty()) {
-            Sql.of(SET_PERSON).with(today, userBytesToday + bytes, personId).update(connection);
+            Sql.of(SET_PERSON, today, userBytesToday + bytes, personId).update(connection);
             if (spaceId != null) {
-                Sql.of(CHANGE_SPACE).with(bytes, spaceId).update(connection);
+                Sql.of(CHANGE_SPACE, bytes, spaceId).update(connection);
             }
         }
         return exceeded;
@@ -86,21 +84,18 @@ public class StorageQuotas {
 
     /** Locks a space's usage row and returns its bytes. Take this lock before any other. */
     long lock(Connection connection, UUID spaceId) throws SQLException {
-        Sql.of(ADD_SPACE).with(spaceId).update(connection);
-        return queryBytes(connection, Sql.of(SELECT_SPACE_USAGE).with(spaceId).add(LOCK));
+        Sql.of(ADD_SPACE, spaceId).update(connection);
+        return queryBytes(connection, Sql.of(SELECT_SPACE_USAGE, spaceId).add(LOCK));
     }
 
     /** Subtracts a removed file from its space's usage, but not from the user's daily usage. */
     void free(Connection connection, UUID spaceId, long bytes) throws SQLException {
-        Sql.of(CHANGE_SPACE).with(-bytes, spaceId).update(connection);
+        Sql.of(CHANGE_SPACE, -bytes, spaceId).update(connection);
     }
 
     /** Deletes a user's daily usage row. */
     public void deleteUsage(UUID personId) {
-        primary.call(connection ->
-                Sql.of("DELETE FROM daily_usage WHERE account_id = ?")
-                        .with(personId)
-                        .update(connection));
+        Sql.of("DELETE FROM daily_usage WHERE account_id = ?", personId).update(primary);
     }
 
     private Optional<Problem> exceeded(long userBytesToday, long spaceBytes, long bytes) {

@@ -33,12 +33,10 @@ public class KnownSpaceRows {
     /** Stores the space's state as of {@code asOf}, unless a newer state is stored. */
     public void store(KnownSpace space, Instant asOf) {
         primary.call(connection -> {
-            Sql.of(ADD)
-                    .with(space.id(), space.visibility(), space.closed())
+            Sql.of(ADD, space.id(), space.visibility(), space.closed())
                     .with(space.logo(), space.cover(), asOf)
                     .update(connection);
-            return Sql.of(CHANGE)
-                    .with(space.visibility(), space.closed(), space.logo(), space.cover())
+            return Sql.of(CHANGE, space.visibility(), space.closed(), space.logo(), space.cover())
                     .with(asOf, space.id(), asOf)
                     .update(connection);
         });
@@ -46,17 +44,15 @@ public class KnownSpaceRows {
 
     /** The space, if an event or an earlier lookup has stored it. */
     public Optional<KnownSpace> find(UUID id) {
-        return primary.call(connection ->
-                Sql.of(FIND)
-                        .with(id)
-                        .first(
-                                connection,
-                                row ->
-                                        new KnownSpace(
-                                                Columns.id(row, 1),
-                                                Visibility.of(row.getString(2)),
-                                                row.getBoolean(3),
-                                                row.getString(4),
-                                                row.getString(5))));
+        return Sql.of(FIND, id)
+                .first(
+                        primary,
+                        row ->
+                                new KnownSpace(
+                                        Columns.id(row, 1),
+                                        Visibility.of(row.getString(2)),
+                                        row.getBoolean(3),
+                                        row.getString(4),
+                                        row.getString(5)));
     }
 }

@@ -28,17 +28,15 @@ final class DueFileRows {
     static List<DueFile> claim(Connection connection, int max, Instant now, Instant until)
             throws SQLException {
         List<DueFile> due =
-                Sql.of(DUE)
-                        .with(now, max)
+                Sql.of(DUE, now, max)
                         .list(
                                 connection,
                                 row ->
                                         new DueFile(
                                                 row.getString(1), Columns.instantOrNull(row, 2)));
         if (!due.isEmpty()) {
-            Sql.of(CLAIM)
-                    .with(until)
-                    .add(Sql.marks(due.size()), due.stream().map(DueFile::hash).toArray())
+            Sql.of(CLAIM, until)
+                    .inList(due.stream().map(DueFile::hash).toList())
                     .update(connection);
         }
         return due;
@@ -57,14 +55,13 @@ final class DueFileRows {
             throws SQLException {
         return hashes.isEmpty()
                 ? 0
-                : Sql.of(RECORD_CHECK)
-                        .with(nextCheckAt, unusedSince, leaseEnd)
-                        .add(Sql.marks(hashes.size()), hashes.toArray())
+                : Sql.of(RECORD_CHECK, nextCheckAt, unusedSince, leaseEnd)
+                        .inList(hashes)
                         .update(connection);
     }
 
     /** Locks a file's row; false if it was deleted or uploaded again since it was leased. */
     static boolean lock(Connection connection, String hash, Instant leaseEnd) throws SQLException {
-        return Sql.of(LOCK).with(hash, leaseEnd).first(connection, _ -> true).isPresent();
+        return Sql.of(LOCK, hash, leaseEnd).exists(connection);
     }
 }

@@ -115,10 +115,8 @@ class UnusedFilesIT {
 
     private Instant makeDue() {
         Instant now = Instant.now();
-        primary.call(connection ->
-                Sql.of("UPDATE file SET check_at = ? WHERE hash = ?")
-                        .with(now.minusSeconds(1), hash)
-                        .update(connection));
+        Sql.of("UPDATE file SET check_at = ? WHERE hash = ?", now.minusSeconds(1), hash)
+                .update(primary);
         return now;
     }
 
@@ -127,9 +125,7 @@ class UnusedFilesIT {
     }
 
     private Optional<Instant> checkAt() {
-        return primary.call(connection ->
-                Sql.of("SELECT check_at FROM file WHERE hash = ?")
-                        .with(hash)
-                        .first(connection, row -> Columns.instant(row, 1)));
+        return Sql.of("SELECT check_at FROM file WHERE hash = ?", hash)
+                .first(primary, row -> Columns.instant(row, 1));
     }
 }

@@ -54,25 +54,24 @@ public class Delegations {
     public List<DelegationEdge> findExisting(List<DelegationEdge> edges) {
         Object[] spaces = edges.stream().map(DelegationEdge::spaceId).distinct().toArray();
         Object[] delegators = edges.stream().map(DelegationEdge::delegatorId).distinct().toArray();
-        return primary.call(connection ->
-                Sql.of(FIND_IN_SPACES)
-                        .add(Sql.marks(spaces.length), spaces)
-                        .add(" AND delegator_id IN " + Sql.marks(delegators.length), delegators)
-                        .list(
-                                connection,
-                                row ->
-                                        new DelegationEdge(
-                                                Columns.id(row, 1),
-                                                Columns.id(row, 2),
-                                                Columns.id(row, 3))));
+        return Sql.of(FIND_IN_SPACES)
+                .inList(spaces)
+                .add(" AND delegator_id IN ")
+                .inList(delegators)
+                .list(
+                        primary,
+                        row ->
+                                new DelegationEdge(
+                                        Columns.id(row, 1),
+                                        Columns.id(row, 2),
+                                        Columns.id(row, 3)));
     }
 
     /** Adds delegations that this service does not know yet. */
     public void add(UUID spaceId, List<Delegation> delegations) {
         delegations.stream()
                 .gather(Gatherers.windowFixed(ROWS_PER_INSERT))
-                .forEach(some ->
-                        primary.call(Sql.of(ADD).rows(some, one -> row(spaceId, one))::update));
+                .forEach(some -> Sql.of(ADD).rows(some, one -> row(spaceId, one)).update(primary));
     }
 
     private static List<@Nullable Object> row(UUID spaceId, Delegation one) {
@@ -83,7 +82,7 @@ public class Delegations {
     public Change replace(UUID spaceId, UUID delegatorId, String scope, Set<UUID> delegates) {
         return primary.call(connection -> {
             Set<UUID> before = find(connection, FIND, spaceId, delegatorId, scope);
-            Sql.of(REMOVE).with(spaceId, delegatorId, scope).update(connection);
+            Sql.of(REMOVE, spaceId, delegatorId, scope).update(connection);
             add(
                     spaceId,
                     delegates.stream()
@@ -101,15 +100,15 @@ public class Delegations {
     public Set<UUID> removeAllOf(UUID spaceId, UUID memberId) {
         return primary.call(connection -> {
             Set<UUID> delegates = find(connection, FIND_ALL, spaceId, memberId);
-            Sql.of(REMOVE_FROM).with(spaceId, memberId).update(connection);
-            Sql.of(REMOVE_TO).with(spaceId, memberId).update(connection);
+            Sql.of(REMOVE_FROM, spaceId, memberId).update(connection);
+            Sql.of(REMOVE_TO, spaceId, memberId).update(connection);
             return delegates;
         });
     }
 
     private static Set<UUID> find(Connection connection, String sql, Object... parameters)
             throws SQLException {
-        return new HashSet<>(Sql.of(sql).with(parameters).ids(connection));
+        return new HashSet<>(Sql.of(sql, parameters).ids(connection));
     }
 
     private static Set<UUID> without(Set<UUID> all, Set<UUID> some) {

@@ -20,12 +20,11 @@ public class EndedExecutions {
     }
 
     public void add(UUID proposalId) {
-        primary.call(Sql.of(END).with(proposalId)::update);
+        Sql.of(END, proposalId).update(primary);
     }
 
     /** Filters one or more ids to the proposals whose actions have ended. */
     public List<UUID> filterEnded(List<UUID> proposalIds) {
-        return primary.call(
-                Sql.of(ENDED).add(Sql.marks(proposalIds.size()), proposalIds.toArray())::ids);
+        return Sql.of(ENDED).inList(proposalIds).ids(primary);
     }
 }

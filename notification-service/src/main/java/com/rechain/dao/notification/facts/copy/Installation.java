@@ -53,30 +53,25 @@ public class Installation {
     }
 
     public VoteImportProgress voteImportProgress() {
-        return primary.call(connection ->
-                        Sql.of(READ_UNTIL)
-                                .first(
-                                        connection,
-                                        row ->
-                                                new VoteImportProgress(
-                                                        Columns.idOrNull(row, 1),
-                                                        row.getBoolean(2))))
+        return Sql.of(READ_UNTIL)
+                .first(
+                        primary,
+                        row -> new VoteImportProgress(Columns.idOrNull(row, 1), row.getBoolean(2)))
                 .orElseThrow();
     }
 
     /** Records that the votes are imported up to the id {@code last}. */
     public void advanceVoteImport(UUID last) {
-        primary.call(Sql.of(ADVANCE).with(last, last)::update);
+        Sql.of(ADVANCE, last, last).update(primary);
     }
 
     public void finishVoteImport() {
-        primary.call(Sql.of(FINISH)::update);
+        Sql.of(FINISH).update(primary);
     }
 
     private Instant read() {
-        return primary.call(connection ->
-                        Sql.of("SELECT installed_at FROM installation WHERE id = 1")
-                                .first(connection, row -> Columns.instant(row, 1)))
+        return Sql.of("SELECT installed_at FROM installation WHERE id = 1")
+                .first(primary, row -> Columns.instant(row, 1))
                 .orElseThrow();
     }
 }

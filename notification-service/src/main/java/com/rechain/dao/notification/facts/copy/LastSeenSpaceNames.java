@@ -24,7 +24,7 @@ public class LastSeenSpaceNames {
 
     /** Saves the space's current name for a non-member, unless a name is already saved. */
     public void saveIfAbsent(UUID spaceId, UUID accountId) {
-        primary.call(Sql.of(SAVE_IF_ABSENT).with(accountId, spaceId)::update);
+        Sql.of(SAVE_IF_ABSENT, accountId, spaceId).update(primary);
     }
 
     /** Replaces the saved name with the current one, which the non-member has just been shown. */
@@ -35,6 +35,6 @@ public class LastSeenSpaceNames {
 
     /** Deletes the saved name, because a member always sees the current name. */
     public void delete(UUID spaceId, UUID accountId) {
-        primary.call(Sql.of(DELETE).with(accountId, spaceId)::update);
+        Sql.of(DELETE, accountId, spaceId).update(primary);
     }
 }

@@ -45,7 +45,7 @@ public class Members {
     public void store(UUID spaceId, UUID accountId, String role, boolean active) {
         primary.call(connection -> {
             Sql.of(ADD).add(VALUES, spaceId, accountId, role, active).update(connection);
-            return Sql.of(CHANGE).with(role, active, spaceId, accountId).update(connection);
+            return Sql.of(CHANGE, role, active, spaceId, accountId).update(connection);
         });
     }
 
@@ -53,8 +53,7 @@ public class Members {
     public void add(UUID spaceId, List<Member> members) {
         members.stream()
                 .gather(Gatherers.windowFixed(ROWS_PER_INSERT))
-                .forEach(some ->
-                        primary.call(Sql.of(ADD).rows(some, one -> row(spaceId, one))::update));
+                .forEach(some -> Sql.of(ADD).rows(some, one -> row(spaceId, one)).update(primary));
     }
 
     private static List<@Nullable Object> row(UUID spaceId, Member member) {
@@ -64,7 +63,7 @@ public class Members {
     /** One page of the space's current members, sorted by id. */
     public List<UUID> active(UUID spaceId, @Nullable UUID after, int limit) {
         UUID from = after == null ? Ids.BEFORE_ALL : after;
-        return primary.call(Sql.of(ACTIVE).with(spaceId, from, limit)::ids);
+        return Sql.of(ACTIVE, spaceId, from, limit).ids(primary);
     }
 
     public List<UUID> admins(UUID spaceId) {
@@ -81,18 +80,12 @@ public class Members {
             return List.of();
         }
         Set<UUID> departed =
-                new HashSet<>(
-                        primary.call(connection ->
-                                Sql.of(DEPARTED)
-                                        .with(spaceId)
-                                        .add(Sql.marks(accountIds.size()), accountIds.toArray())
-                                        .ids(connection)));
+                new HashSet<>(Sql.of(DEPARTED, spaceId).inList(accountIds).ids(primary));
         return accountIds.stream().filter(id -> !departed.contains(id)).toList();
     }
 
     private List<UUID> find(Predicate<SpaceRole> which, UUID spaceId) {
         Object[] roles = SpaceRole.ascending().stream().filter(which).toArray();
-        return primary.call(
-                Sql.of(WITH_ROLE).with(spaceId).add(Sql.marks(roles.length), roles)::ids);
+        return Sql.of(WITH_ROLE, spaceId).inList(roles).ids(primary);
     }
 }

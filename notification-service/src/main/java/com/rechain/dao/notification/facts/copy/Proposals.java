@@ -81,7 +81,7 @@ public class Proposals {
             String title,
             Instant endsAt,
             @Nullable MeetingForm meetingForm) {
-        update(ADD, id, spaceId, authorId, number, title, endsAt, meetingForm);
+        Sql.of(ADD, id, spaceId, authorId, number, title, endsAt, meetingForm).update(primary);
     }
 
     /** Adds proposals that are older than this service. Known proposals stay as they are. */
@@ -99,34 +99,35 @@ public class Proposals {
                     .with(earlier.remindAt(), one.meetingForm());
             separator = ", ";
         }
-        primary.call(insert::update);
+        insert.update(primary);
     }
 
     /** Records that token holders vote. A backfill may have stored the proposal already. */
     public void markByToken(UUID id) {
-        update(BY_TOKEN, id);
+        Sql.of(BY_TOKEN, id).update(primary);
     }
 
     /** Records that voting has begun, and plans the reminder. */
     public void open(KnownProposal proposal, Instant startedAt, Instant now) {
-        update(
-                OPEN,
-                startedAt,
-                proposal.kind().sends(VoteMessage.REMINDER)
-                        ? ReminderTime.first(startedAt, proposal.endsAt(), now)
-                        : null,
-                proposal.id());
+        Sql.of(
+                        OPEN,
+                        startedAt,
+                        proposal.kind().sends(VoteMessage.REMINDER)
+                                ? ReminderTime.first(startedAt, proposal.endsAt(), now)
+                                : null,
+                        proposal.id())
+                .update(primary);
     }
 
     public void moveEnd(KnownProposal proposal, Instant endsAt) {
         Instant startedAt = proposal.startedAt();
         Instant remindAt =
                 startedAt == null ? null : ReminderTime.first(startedAt, endsAt, startedAt);
-        update(MOVE_END, endsAt, remindAt, proposal.id());
+        Sql.of(MOVE_END, endsAt, remindAt, proposal.id()).update(primary);
     }
 
     public void close(UUID id) {
-        update(CLOSE, id);
+        Sql.of(CLOSE, id).update(primary);
     }
 
     /**
@@ -153,18 +154,17 @@ public class Proposals {
      * pause} ago.
      */
     public boolean markReminded(UUID id, Instant now, Duration pause) {
-        return primary.call(Sql.of(MARK_REMINDED).with(now, id, now.minus(pause))::update) == 1;
+        return Sql.of(MARK_REMINDED, now, id, now.minus(pause)).update(primary) == 1;
     }
 
     /** When the voters were last reminded; empty if they never were. */
     public Optional<Instant> remindedAt(UUID id) {
-        return primary.call(connection ->
-                Sql.of(REMINDED_AT).with(id).first(connection, row -> Columns.instant(row, 1)));
+        return Sql.of(REMINDED_AT, id).first(primary, row -> Columns.instant(row, 1));
     }
 
     /** Builds a query that returns a row if any reminder is due. */
     public static List<Sql> anyDueReminder(Instant now) {
-        return List.of(Sql.of(ANY_DUE).with(now));
+        return List.of(Sql.of(ANY_DUE, now));
     }
 
     /** Whether this service knows the proposal. Must not be called in a transaction. */
@@ -181,8 +181,7 @@ public class Proposals {
     }
 
     public Optional<KnownProposal> find(UUID id) {
-        return primary.call(connection ->
-                Sql.of(COLUMNS).add("WHERE id = ?", id).first(connection, Proposals::proposal));
+        return Sql.of(COLUMNS).add("WHERE id = ?", id).first(primary, Proposals::proposal);
     }
 
     /** The requested proposals that this service knows, by id. */
@@ -198,7 +197,7 @@ public class Proposals {
         }
         return Sql.of(COLUMNS)
                 .add("WHERE id IN ")
-                .add(Sql.marks(ids.size()), ids.toArray())
+                .inList(ids)
                 .list(connection, Proposals::proposal)
                 .stream()
                 .collect(Collectors.toMap(KnownProposal::id, Function.identity()));
@@ -217,9 +216,5 @@ public class Proposals {
                 Columns.instant(row, "ends_at"),
                 form == null ? null : MeetingForm.valueOf(form),
                 row.getBoolean("by_token"));
-    }
-
-    private void update(String sql, @Nullable Object... parameters) {
-        primary.call(Sql.of(sql).with(parameters)::update);
     }
 }

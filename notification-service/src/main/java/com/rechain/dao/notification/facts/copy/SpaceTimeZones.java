@@ -31,8 +31,8 @@ public class SpaceTimeZones {
     /** Stores the time zone of a space, unless a newer version is already stored. */
     public void store(UUID spaceId, long version, @Nullable String timeZone) {
         primary.call(connection -> {
-            Sql.of(ADD).with(spaceId, version, timeZone).update(connection);
-            return Sql.of(CHANGE).with(version, timeZone, spaceId, version).update(connection);
+            Sql.of(ADD, spaceId, version, timeZone).update(connection);
+            return Sql.of(CHANGE, version, timeZone, spaceId, version).update(connection);
         });
     }
 
@@ -41,8 +41,7 @@ public class SpaceTimeZones {
         if (spaceIds.isEmpty()) {
             return Map.of();
         }
-        Sql select = Sql.of(FIND).add(Sql.marks(spaceIds.size()), spaceIds.toArray());
-        return primary.call(connection -> select.list(connection, SpaceTimeZones::zone)).stream()
+        return Sql.of(FIND).inList(spaceIds).list(primary, SpaceTimeZones::zone).stream()
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 

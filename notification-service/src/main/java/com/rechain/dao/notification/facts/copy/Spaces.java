@@ -41,9 +41,8 @@ public class Spaces {
     /** Stores the names of a space, unless a newer version is stored. */
     public void store(SpaceName space, long version) {
         primary.call(connection -> {
-            Sql.of(ADD).with(space.id(), space.slug(), space.name(), version).update(connection);
-            return Sql.of(CHANGE)
-                    .with(space.slug(), space.name(), version, space.id(), version)
+            Sql.of(ADD, space.id(), space.slug(), space.name(), version).update(connection);
+            return Sql.of(CHANGE, space.slug(), space.name(), version, space.id(), version)
                     .update(connection);
         });
     }
@@ -70,7 +69,7 @@ public class Spaces {
     }
 
     public void markComplete(UUID id) {
-        primary.call(Sql.of(COMPLETE).with(id)::update);
+        Sql.of(COMPLETE, id).update(primary);
     }
 
     /** Returns names by id, fetching missing ones from user-service. Call outside a transaction. */
@@ -92,8 +91,7 @@ public class Spaces {
     }
 
     private boolean isComplete(String sql, UUID id) {
-        return primary.call(connection ->
-                Sql.of(sql).with(id).first(connection, row -> row.getBoolean(1)).orElse(false));
+        return Sql.of(sql, id).first(primary, row -> row.getBoolean(1)).orElse(false);
     }
 
     /** Reads the names of the stored spaces among the ids, from a primary or a replica. */
@@ -102,7 +100,7 @@ public class Spaces {
         return ids.isEmpty()
                 ? List.of()
                 : Sql.of(FIND)
-                        .add(Sql.marks(ids.size()), ids.toArray())
+                        .inList(ids)
                         .list(
                                 connection,
                                 row ->

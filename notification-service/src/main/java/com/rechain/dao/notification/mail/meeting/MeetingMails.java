@@ -59,7 +59,7 @@ public class MeetingMails implements MailOutcomeListener {
                         .map(one -> new MeetingMail(kind, meetingId, one.id(), one.invited(), now))
                         .toList();
         if (!mails.isEmpty()) {
-            primary.call(Sql.of(ADD).rows(mails, mail -> row(mailingId, mail))::update);
+            Sql.of(ADD).rows(mails, mail -> row(mailingId, mail)).update(primary);
         }
         if (kind == MeetingMailKind.NOTICE && !people.isEmpty()) {
             primary.call(connection -> NoticeRows.add(connection, meetingId, people, now));
@@ -69,7 +69,7 @@ public class MeetingMails implements MailOutcomeListener {
     /** Queues a non-urgent mail, so that a large meeting cannot delay sign-in mails. */
     @Transactional(Transactional.TxType.MANDATORY)
     public void add(UUID eventId, MeetingMail mail) {
-        primary.call(Sql.of(ADD).rows(List.of(mail), one -> row(eventId, one))::update);
+        Sql.of(ADD).rows(List.of(mail), one -> row(eventId, one)).update(primary);
     }
 
     private List<@Nullable Object> row(UUID mailingId, MeetingMail mail) {

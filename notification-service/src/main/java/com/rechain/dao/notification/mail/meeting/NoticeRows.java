@@ -53,17 +53,13 @@ public final class NoticeRows {
             NoticeState state,
             Instant now)
             throws SQLException {
-        Sql.of(CHANGE)
-                .with(state, now, meetingId)
-                .add(Sql.marks(recipientIds.size()), recipientIds.toArray())
-                .update(connection);
+        Sql.of(CHANGE, state, now, meetingId).inList(recipientIds).update(connection);
     }
 
     /** Summarizes the delivery; {@code isQueuing} is true while notices are still being queued. */
     public static NoticeDeliveryView delivery(
             Connection connection, UUID meetingId, boolean isQueuing) throws SQLException {
-        return Sql.of(COUNT)
-                .with(meetingId)
+        return Sql.of(COUNT, meetingId)
                 .first(
                         connection,
                         row ->
@@ -80,16 +76,12 @@ public final class NoticeRows {
     /** Filters one or more ids to the members and invitees at the time of the notice. */
     public static List<UUID> filterNoticed(Connection connection, UUID meetingId, List<UUID> ids)
             throws SQLException {
-        return Sql.of(FILTER_NOTICED)
-                .with(meetingId)
-                .add(Sql.marks(ids.size()), ids.toArray())
-                .ids(connection);
+        return Sql.of(FILTER_NOTICED, meetingId).inList(ids).ids(connection);
     }
 
     private static List<Unreached> unreached(Connection connection, UUID meetingId)
             throws SQLException {
-        return Sql.of(UNREACHED)
-                .with(meetingId, NoticeDeliveryView.MAX_UNREACHED)
+        return Sql.of(UNREACHED, meetingId, NoticeDeliveryView.MAX_UNREACHED)
                 .list(
                         connection,
                         row ->

@@ -75,7 +75,7 @@ public class InvitationMailReports {
 
     /** Stores that the reader does not want the mail with this link. */
     public void addUnsubscribed(UUID linkId) {
-        primary.call(Sql.of(ADD).add("VALUES ('UNSUBSCRIBED', ?)", linkId)::update);
+        Sql.of(ADD).add("VALUES ('UNSUBSCRIBED', ?)", linkId).update(primary);
     }
 
     /** Stores reports about these outcomes. Runs no SQL for mails sent without delay. */
@@ -97,9 +97,9 @@ public class InvitationMailReports {
         if (failures < DELAYED_AFTER_TRIES) {
             return;
         }
-        List<UUID> mails = Sql.of(UNREPORTED).with(now).ids(connection);
+        List<UUID> mails = Sql.of(UNREPORTED, now).ids(connection);
         if (!mails.isEmpty()) {
-            Sql.of(REPORTED).add(Sql.marks(mails.size()), mails.toArray()).update(connection);
+            Sql.of(REPORTED).inList(mails).update(connection);
             add(connection, "DELAYED", mails);
         }
     }
@@ -107,10 +107,7 @@ public class InvitationMailReports {
     private static void add(Connection connection, String state, List<UUID> mails)
             throws SQLException {
         for (String links : LINKS_OF_MAILS) {
-            Sql.of(ADD)
-                    .add(links, state)
-                    .add(Sql.marks(mails.size()), mails.toArray())
-                    .update(connection);
+            Sql.of(ADD).add(links, state).inList(mails).update(connection);
         }
     }
 
@@ -139,8 +136,7 @@ public class InvitationMailReports {
         if (!isDue.getAsBoolean()) {
             return;
         }
-        List<Report> waiting =
-                primary.call(connection -> Sql.of(WAITING).list(connection, Report::read));
+        List<Report> waiting = Sql.of(WAITING).list(primary, Report::read);
         waiting.stream()
                 .collect(
                         Collectors.groupingBy(
@@ -151,10 +147,6 @@ public class InvitationMailReports {
 
     private void deliver(String state, List<UUID> linkIds) {
         users.reportInvitationMails(new MailReportRequest(state, linkIds));
-        primary.call(connection ->
-                Sql.of(REMOVE)
-                        .with(state)
-                        .add(Sql.marks(linkIds.size()), linkIds.toArray())
-                        .update(connection));
+        Sql.of(REMOVE, state).inList(linkIds).update(primary);
     }
 }

@@ -70,7 +70,7 @@ public class InviteeMails {
                                                     now,
                                                     giveUpAt,
                                                     now));
-            primary.call(insert::update);
+            insert.update(primary);
         }
     }
 

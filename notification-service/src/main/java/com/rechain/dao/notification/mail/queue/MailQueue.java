@@ -66,14 +66,12 @@ public class MailQueue {
 
     /** Builds a query that returns a row if any mail is due. */
     public static Sql anyDue(Instant now) {
-        return Sql.of(ANY_DUE).with(now);
+        return Sql.of(ANY_DUE, now);
     }
 
     /** Whether a mail is due. It costs less than a claim that finds none. */
     public boolean hasDue() {
-        return primary.call(connection ->
-                        anyDue(clock.instant()).add(" LIMIT 1").first(connection, _ -> true))
-                .isPresent();
+        return anyDue(clock.instant()).add(" LIMIT 1").exists(primary);
     }
 
     /** Queues a mail that is not a notification, in the current transaction. */

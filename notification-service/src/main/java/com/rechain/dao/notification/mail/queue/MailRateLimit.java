@@ -133,6 +133,6 @@ class MailRateLimit {
     }
 
     private static void write(Connection connection, SendingState state) throws SQLException {
-        Sql.of(WRITE).with(state.nextAt(), state.failures(), state.probe()).update(connection);
+        Sql.of(WRITE, state.nextAt(), state.failures(), state.probe()).update(connection);
     }
 }

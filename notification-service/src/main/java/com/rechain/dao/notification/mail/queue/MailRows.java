@@ -127,8 +127,7 @@ class MailRows {
         for (boolean urgent : List.of(true, false)) {
             if (mails.size() < limit) {
                 mails.addAll(
-                        Sql.of(query)
-                                .with(urgent, now, limit - mails.size())
+                        Sql.of(query, urgent, now, limit - mails.size())
                                 .list(connection, row -> mail(row, claimedUntil)));
             }
         }
@@ -137,11 +136,11 @@ class MailRows {
 
     /** Extends the mail's lease. Returns false if another lease has replaced it. */
     boolean extend(Connection connection, ClaimedMail mail, Instant until) throws SQLException {
-        return Sql.of(EXTEND).with(until, mail.id(), mail.claimedUntil()).update(connection) == 1;
+        return Sql.of(EXTEND, until, mail.id(), mail.claimedUntil()).update(connection) == 1;
     }
 
     void claim(Connection connection, Collection<UUID> ids, Instant until) throws SQLException {
-        Sql.of(CLAIM).with(until).add(Sql.marks(ids.size()), ids.toArray()).update(connection);
+        Sql.of(CLAIM, until).inList(ids).update(connection);
     }
 
     /** Stores the outcomes of mails, unless another lease has replaced theirs. */
@@ -181,8 +180,7 @@ class MailRows {
      * SMTP account would instead send nothing, or drain an older backlog.
      */
     boolean sentFreelySince(Connection connection, Instant since) throws SQLException {
-        return Sql.of(OLDEST_SENT)
-                .with(since, since)
+        return Sql.of(OLDEST_SENT, since, since)
                 .first(connection, row -> row.getBoolean(1))
                 .orElseThrow();
     }

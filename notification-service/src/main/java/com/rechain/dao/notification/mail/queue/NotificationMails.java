@@ -57,14 +57,12 @@ public class NotificationMails {
 
     /** Builds a query that returns a row if any notification is due to be mailed. */
     public static Sql anyDue(Instant now) {
-        return Sql.of(ANY_DUE).with(now);
+        return Sql.of(ANY_DUE, now);
     }
 
     /** Whether {@link #collect} has work. */
     public boolean hasDue() {
-        return primary.call(connection ->
-                        anyDue(clock.instant()).add(" LIMIT 1").first(connection, _ -> true))
-                .isPresent();
+        return anyDue(clock.instant()).add(" LIMIT 1").exists(primary);
     }
 
     /**
@@ -95,8 +93,7 @@ public class NotificationMails {
     private static List<DueNotification> due(Connection connection, Instant now)
             throws SQLException {
         List<DueNotification> due =
-                Sql.of(DUE)
-                        .with(now, BATCH_SIZE)
+                Sql.of(DUE, now, BATCH_SIZE)
                         .list(
                                 connection,
                                 row -> new DueNotification(Columns.id(row, 1), Columns.id(row, 2)));

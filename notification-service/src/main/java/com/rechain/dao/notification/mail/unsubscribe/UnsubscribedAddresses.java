@@ -26,19 +26,18 @@ public class UnsubscribedAddresses {
     }
 
     void add(UUID mailboxId) {
-        primary.call(Sql.of(ADD).with(mailboxId)::update);
+        Sql.of(ADD, mailboxId).update(primary);
     }
 
     /** Filters one or more mailbox ids (hashes of mail addresses) to the unsubscribed ones. */
     public List<UUID> filterUnsubscribed(List<UUID> mailboxIds) {
-        return primary.call(
-                Sql.of(FIND).add(Sql.marks(mailboxIds.size()), mailboxIds.toArray())::ids);
+        return Sql.of(FIND).inList(mailboxIds).ids(primary);
     }
 
     /** Turns an address's opt-out into a preference of its account, where it can be changed. */
     @Transactional
     public void moveTo(UUID accountId, UUID mailboxId) {
-        if (primary.call(Sql.of(REMOVE).with(mailboxId)::update) == 1) {
+        if (Sql.of(REMOVE, mailboxId).update(primary) == 1) {
             preferences.stopMail(accountId, Set.of(NotificationKind.INVITED));
         }
     }

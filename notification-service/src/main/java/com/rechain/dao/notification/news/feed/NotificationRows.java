@@ -105,8 +105,7 @@ final class NotificationRows {
     /** Reschedules a stored notification to the times of {@code row}, where those are earlier. */
     static int advance(Connection connection, NewRow row, NotificationKind kind, UUID subjectId)
             throws SQLException {
-        return Sql.of(ADVANCE)
-                .with(row.shownAt(), row.shownAt(), row.mailAt(), row.mailAt())
+        return Sql.of(ADVANCE, row.shownAt(), row.shownAt(), row.mailAt(), row.mailAt())
                 .with(row.accountId(), kind, subjectId)
                 .update(connection);
     }
@@ -143,8 +142,7 @@ final class NotificationRows {
         if (unreadOnly) {
             select.where("read_at IS NULL");
         }
-        return Sql.of(WITH_CONTEXT.formatted(UNREAD))
-                .with(accountId, now, MAX_UNREAD)
+        return Sql.of(WITH_CONTEXT.formatted(UNREAD), accountId, now, MAX_UNREAD)
                 .add(select.add(" ORDER BY shown_at DESC, id DESC LIMIT ?", limit))
                 .add(") AS page")
                 .add(JOIN_CONTEXT)
@@ -162,8 +160,7 @@ final class NotificationRows {
 
     /** The number of shown, unread notifications, counted up to a hundred. */
     static int unread(Connection connection, UUID accountId, Instant now) throws SQLException {
-        return Sql.of(UNREAD)
-                .with(accountId, now, MAX_UNREAD)
+        return Sql.of(UNREAD, accountId, now, MAX_UNREAD)
                 .first(connection, row -> row.getInt(1))
                 .orElse(0);
     }
@@ -172,32 +169,25 @@ final class NotificationRows {
     static void releaseSummaries(Connection connection, Collection<UUID> accountIds, Instant now)
             throws SQLException {
         for (String sql : List.of(SHOW_WAITING, MAIL_WAITING)) {
-            Sql.of(sql)
-                    .with(now, NEXT_SUMMARY)
-                    .add(Sql.marks(accountIds.size()), accountIds.toArray())
-                    .update(connection);
+            Sql.of(sql, now, NEXT_SUMMARY).inList(accountIds).update(connection);
         }
     }
 
     static int markRead(Connection connection, UUID accountId, Collection<UUID> ids, Instant now)
             throws SQLException {
-        return Sql.of(READ)
-                .with(now, accountId, now)
-                .add(" AND id IN ")
-                .add(Sql.marks(ids.size()), ids.toArray())
-                .update(connection);
+        return Sql.of(READ, now, accountId, now).add(" AND id IN ").inList(ids).update(connection);
     }
 
     static int markReadUntil(Connection connection, UUID accountId, Instant until, Instant now)
             throws SQLException {
-        return Sql.of(READ).with(now, accountId, until).update(connection);
+        return Sql.of(READ, now, accountId, until).update(connection);
     }
 
     static List<Notification> inMails(Connection connection, Collection<UUID> mailIds)
             throws SQLException {
         return Sql.of(COLUMNS)
                 .where("mail_id IN ")
-                .add(Sql.marks(mailIds.size()), mailIds.toArray())
+                .inList(mailIds)
                 .add(" ORDER BY created_at, id")
                 .list(connection, NotificationRows::notification);
     }
@@ -209,10 +199,7 @@ final class NotificationRows {
             UUID subjectId)
             throws SQLException {
         return new HashSet<>(
-                Sql.of(ALREADY_NOTIFIED)
-                        .with(kind, subjectId)
-                        .add(Sql.marks(accountIds.size()), accountIds.toArray())
-                        .ids(connection));
+                Sql.of(ALREADY_NOTIFIED, kind, subjectId).inList(accountIds).ids(connection));
     }
 
     private static Notification notification(ResultSet row) throws SQLException {

@@ -73,14 +73,14 @@ public class DailySummaries {
             insert.add(separator).add(VALUES, accountId, now);
             separator = ", ";
         }
-        primary.call(insert::update);
+        insert.update(primary);
     }
 
     /** Reschedules a person's summary, after the person has chosen another hour. */
     @Transactional(Transactional.TxType.MANDATORY)
     public void planAgain(UUID accountId) {
         Instant now = clock.instant();
-        primary.call(Sql.of(PLAN_AGAIN).with(now, accountId)::update);
+        Sql.of(PLAN_AGAIN, now, accountId).update(primary);
     }
 
     /**
@@ -91,9 +91,9 @@ public class DailySummaries {
     public List<UUID> takeDue(int limit) {
         Instant now = clock.instant();
         return primary.call(connection -> {
-            List<UUID> due = Sql.of(DUE).with(now, limit).ids(connection);
+            List<UUID> due = Sql.of(DUE, now, limit).ids(connection);
             if (!due.isEmpty()) {
-                Sql.of(REMOVE).add(Sql.marks(due.size()), due.toArray()).update(connection);
+                Sql.of(REMOVE).inList(due).update(connection);
             }
             return due;
         });
@@ -101,21 +101,16 @@ public class DailySummaries {
 
     /** Builds a query that returns a row if any summary is due or not yet scheduled. */
     public static List<Sql> anyDue(Instant now) {
-        return List.of(Sql.of(ANY_DUE).with(now));
+        return List.of(Sql.of(ANY_DUE, now));
     }
 
     /** The people whose summaries are not planned yet. */
     public List<UnplannedSummary> unplanned(int limit) {
-        return primary.call(connection ->
-                Sql.of(UNPLANNED).with(limit).list(connection, DailySummaries::waiting));
+        return Sql.of(UNPLANNED, limit).list(primary, DailySummaries::waiting);
     }
 
     public void plan(Instant dueAt, Collection<UUID> accountIds) {
-        primary.call(connection ->
-                Sql.of(PLAN)
-                        .with(dueAt)
-                        .add(Sql.marks(accountIds.size()), accountIds.toArray())
-                        .update(connection));
+        Sql.of(PLAN, dueAt).inList(accountIds).update(primary);
     }
 
     private static UnplannedSummary waiting(ResultSet row) throws SQLException {

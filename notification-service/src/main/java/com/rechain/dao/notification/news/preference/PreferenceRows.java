@@ -42,16 +42,12 @@ final class PreferenceRows {
 
     /** Locks the preferences of a person. */
     static PreferenceSetRow lock(Connection connection, UUID accountId) throws SQLException {
-        Sql.of(ADD_SET).with(accountId).update(connection);
-        return Sql.of(LOCK_SET)
-                .with(accountId)
-                .first(connection, PreferenceRows::head)
-                .orElseThrow();
+        Sql.of(ADD_SET, accountId).update(connection);
+        return Sql.of(LOCK_SET, accountId).first(connection, PreferenceRows::head).orElseThrow();
     }
 
     static PreferenceSetRow head(Connection connection, UUID accountId) throws SQLException {
-        return Sql.of(SET)
-                .with(accountId)
+        return Sql.of(SET, accountId)
                 .first(connection, PreferenceRows::head)
                 .orElse(new PreferenceSetRow(0, null));
     }
@@ -66,7 +62,7 @@ final class PreferenceRows {
             throws SQLException {
         return Sql.of(COLUMNS)
                 .add("WHERE account_id IN ")
-                .add(Sql.marks(accountIds.size()), accountIds.toArray())
+                .inList(accountIds)
                 .list(connection, PreferenceRows::owned);
     }
 
@@ -81,7 +77,7 @@ final class PreferenceRows {
                 .add("WHERE kind = ? AND space_id IN (?, ?)", kind, ALL_SPACES)
                 .with(spaceId == null ? ALL_SPACES : spaceId)
                 .add(" AND account_id IN ")
-                .add(Sql.marks(accountIds.size()), accountIds.toArray())
+                .inList(accountIds)
                 .list(connection, PreferenceRows::owned);
     }
 
@@ -92,15 +88,14 @@ final class PreferenceRows {
             List<Preference> preferences,
             @Nullable Integer summaryHour)
             throws SQLException {
-        Sql.of(REMOVE).with(accountId).update(connection);
+        Sql.of(REMOVE, accountId).update(connection);
         for (Preference preference : preferences) {
             UUID spaceId = preference.spaceId();
-            Sql.of(ADD)
-                    .with(accountId, preference.kind(), spaceId == null ? ALL_SPACES : spaceId)
+            Sql.of(ADD, accountId, preference.kind(), spaceId == null ? ALL_SPACES : spaceId)
                     .with(preference.app(), preference.mail())
                     .update(connection);
         }
-        Sql.of(CHANGE_SET).with(summaryHour, accountId).update(connection);
+        Sql.of(CHANGE_SET, summaryHour, accountId).update(connection);
     }
 
     private static PreferenceSetRow head(ResultSet row) throws SQLException {

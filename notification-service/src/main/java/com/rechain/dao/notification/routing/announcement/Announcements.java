@@ -87,33 +87,29 @@ public class Announcements {
     @Transactional(Transactional.TxType.MANDATORY)
     public void addTo(NotificationEvent news, @Nullable List<String> handles) {
         Instant now = clock.instant();
-        primary.call(connection ->
-                Sql.of(ADD)
-                        .with(Ids.next(), news.kind(), news.subjectId(), news.spaceId())
-                        .with(news.proposalId(), news.commentId(), news.actorId(), news.variant())
-                        .with(news.reason())
-                        .with(handles == null ? null : String.join(",", handles), now, now)
-                        .update(connection));
+        Sql.of(ADD, Ids.next(), news.kind(), news.subjectId(), news.spaceId())
+                .with(news.proposalId(), news.commentId(), news.actorId(), news.variant())
+                .with(news.reason())
+                .with(handles == null ? null : String.join(",", handles), now, now)
+                .update(primary);
     }
 
     /** Builds a query that returns a row if any announcement is due. */
     static List<Sql> anyDue(Instant now) {
-        return List.of(Sql.of(ANY_DUE).with(now));
+        return List.of(Sql.of(ANY_DUE, now));
     }
 
     /** The due announcements, oldest first. The caller must lease each before delivering it. */
     List<Announcement> due(int limit) {
         Instant now = clock.instant();
-        return primary.call(connection ->
-                Sql.of(NEXT).with(now, limit).list(connection, row -> announcement(row, now)));
+        return Sql.of(NEXT, now, limit).list(primary, row -> announcement(row, now));
     }
 
     /** Leases an announcement; empty if another instance leased it first. */
     Optional<Announcement> lease(Announcement due) {
         Instant now = clock.instant();
         Instant until = leaseEnd(now);
-        return primary.call(Sql.of(LEASE).with(until, due.id(), now, due.lastNotifiedId())::update)
-                        == 1
+        return Sql.of(LEASE, until, due.id(), now, due.lastNotifiedId()).update(primary) == 1
                 ? Optional.of(due.withProgress(due.lastNotifiedId(), until))
                 : Optional.empty();
     }
@@ -169,15 +165,12 @@ public class Announcements {
     }
 
     private int advance(Announcement announcement, UUID toldUntil, Instant until) {
-        return primary.call(connection ->
-                Sql.of(ADVANCE)
-                        .with(toldUntil, until, announcement.id(), announcement.leasedUntil())
-                        .update(connection));
+        return Sql.of(ADVANCE, toldUntil, until, announcement.id(), announcement.leasedUntil())
+                .update(primary);
     }
 
     private int remove(Announcement announcement) {
-        return primary.call(
-                Sql.of(REMOVE).with(announcement.id(), announcement.leasedUntil())::update);
+        return Sql.of(REMOVE, announcement.id(), announcement.leasedUntil()).update(primary);
     }
 
     /** The end of a lease. It identifies the lease, so it is cut to the column's precision. */

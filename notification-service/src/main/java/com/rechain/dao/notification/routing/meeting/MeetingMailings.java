@@ -62,7 +62,7 @@ class MeetingMailings {
 
     /** Builds a query that returns a row if any mailing is due. */
     static List<Sql> anyDue(Instant now) {
-        return List.of(Sql.of(ANY_DUE).with(now));
+        return List.of(Sql.of(ANY_DUE, now));
     }
 
     /** Adds a mailing, ignoring duplicates. Each extension, correction or addendum gets its own. */
@@ -74,24 +74,21 @@ class MeetingMailings {
                         kind == MeetingMailKind.EXTENDED || meeting.step() != null
                                 ? meeting.version()
                                 : 0);
-        primary.call(
-                Sql.of(ADD).with(id, meeting.meetingId(), meeting.spaceId(), kind, dueAt)::update);
+        Sql.of(ADD, id, meeting.meetingId(), meeting.spaceId(), kind, dueAt).update(primary);
     }
 
     /** Reschedules the meeting's reminder, unless it has been sent. */
     void moveReminder(UUID meetingId, Instant dueAt) {
-        primary.call(Sql.of(MOVE).with(dueAt, id(meetingId, MeetingMailKind.REMINDER, 0))::update);
+        Sql.of(MOVE, dueAt, id(meetingId, MeetingMailKind.REMINDER, 0)).update(primary);
     }
 
     /** Leases the mailing that has waited longest, for one page. */
     Optional<Mailing> lease() {
         Instant now = clock.instant();
         return primary.transact(connection -> {
-            Optional<Mailing> due =
-                    Sql.of(NEXT).with(now).first(connection, MeetingMailings::mailing);
+            Optional<Mailing> due = Sql.of(NEXT, now).first(connection, MeetingMailings::mailing);
             if (due.isPresent()) {
-                Sql.of(MOVE)
-                        .with(now.plus(config.announcements().lease()), due.get().id())
+                Sql.of(MOVE, now.plus(config.announcements().lease()), due.get().id())
                         .update(connection);
             }
             return due;
@@ -104,14 +101,14 @@ class MeetingMailings {
         Sql step =
                 page.next() == null
                         ? Sql.of(REMOVE)
-                        : Sql.of(ADVANCE).with(page.next(), clock.instant());
-        if (primary.call(step.with(mailing.id())::update) > 0) {
+                        : Sql.of(ADVANCE, page.next(), clock.instant());
+        if (step.with(mailing.id()).update(primary) > 0) {
             mails.add(mailing.id(), mailing.kind(), mailing.meetingId(), page.items());
         }
     }
 
     NoticeDeliveryView noticeDelivery(UUID meetingId) {
-        Sql queuing = Sql.of(FIND).with(id(meetingId, MeetingMailKind.NOTICE, 0));
+        Sql queuing = Sql.of(FIND, id(meetingId, MeetingMailKind.NOTICE, 0));
         return primary.call(connection ->
                 NoticeRows.delivery(connection, meetingId, !queuing.ids(connection).isEmpty()));
     }

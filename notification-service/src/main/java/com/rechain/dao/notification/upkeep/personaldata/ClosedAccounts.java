@@ -44,10 +44,10 @@ class ClosedAccounts implements PersonalDataRemoval {
 
     private static int remove(Connection connection, UUID personId) throws SQLException {
         for (String deletion : DELETIONS) {
-            while (Sql.of(deletion).with(personId).update(connection) > 0) {
+            while (Sql.of(deletion, personId).update(connection) > 0) {
                 // Repeat until no rows are left.
             }
         }
-        return Sql.of(FORGET_MESSAGES).with(personId).update(connection);
+        return Sql.of(FORGET_MESSAGES, personId).update(connection);
     }
 }

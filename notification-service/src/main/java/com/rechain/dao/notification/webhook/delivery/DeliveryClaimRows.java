@@ -38,7 +38,7 @@ final class DeliveryClaimRows {
 
     /** Builds a query that returns a row if any delivery is due. */
     static List<Sql> anyDue(Instant now) {
-        return List.of(Sql.of(ANY_DUE).with(now));
+        return List.of(Sql.of(ANY_DUE, now));
     }
 
     /**
@@ -48,18 +48,18 @@ final class DeliveryClaimRows {
     static List<ClaimedDelivery> claim(
             Connection connection, Instant now, Instant leaseEnd, int limit) throws SQLException {
         List<ClaimedDelivery> claimed = new ArrayList<>();
-        for (UUID id : Sql.of(DUE).with(now, limit).ids(connection)) {
+        for (UUID id : Sql.of(DUE, now, limit).ids(connection)) {
             Optional<ClaimedDelivery> found =
-                    Sql.of(FIND).with(id).first(connection, row -> nextTry(row, leaseEnd));
+                    Sql.of(FIND, id).first(connection, row -> nextTry(row, leaseEnd));
             Optional<Instant> pausedUntil =
                     found.map(one -> one.target().heldUntil()).filter(now::isBefore);
             if (found.isPresent() && pausedUntil.isEmpty()) {
-                Sql.of(CLAIM).with(leaseEnd, id).update(connection);
-                Sql.of(BEGIN).with(id, found.get().attempt(), now).update(connection);
+                Sql.of(CLAIM, leaseEnd, id).update(connection);
+                Sql.of(BEGIN, id, found.get().attempt(), now).update(connection);
                 claimed.add(found.get());
             } else {
                 // A delivery whose webhook was removed is never due again.
-                Sql.of(POSTPONE).with(pausedUntil.orElse(null), id).update(connection);
+                Sql.of(POSTPONE, pausedUntil.orElse(null), id).update(connection);
             }
         }
         return claimed;

@@ -77,18 +77,15 @@ final class DeliveryRows {
                     case WebhookResult.Unsure _ -> "UNSURE";
                     case WebhookResult.Refused _ -> "REFUSED";
                 };
-        Sql.of(END_ATTEMPT)
-                .with(now, name, detail, delivery.id(), delivery.attempt())
+        Sql.of(END_ATTEMPT, now, name, detail, delivery.id(), delivery.attempt())
                 .update(connection);
-        return Sql.of(END)
-                .with(state, next, delivery.id(), delivery.claimedUntil())
-                .update(connection);
+        return Sql.of(END, state, next, delivery.id(), delivery.claimedUntil()).update(connection);
     }
 
     /** Makes a delivery due now. Returns false if the webhook has no such delivery. */
     static boolean sendAgain(Connection connection, UUID webhookId, UUID id, Instant now)
             throws SQLException {
-        return Sql.of(AGAIN).with(now, webhookId, id).update(connection) == 1;
+        return Sql.of(AGAIN, now, webhookId, id).update(connection) == 1;
     }
 
     /** The deliveries of a webhook, the newest first. */
@@ -116,7 +113,7 @@ final class DeliveryRows {
             Connection connection, Collection<UUID> deliveryIds) throws SQLException {
         Map<UUID, List<AttemptView>> attempts = new HashMap<>();
         Sql.of(ATTEMPTS)
-                .add(Sql.marks(deliveryIds.size()), deliveryIds.toArray())
+                .inList(deliveryIds)
                 .add(" ORDER BY delivery_id, attempt")
                 .list(
                         connection,

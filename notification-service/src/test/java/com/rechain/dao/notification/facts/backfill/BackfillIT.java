@@ -135,9 +135,8 @@ class BackfillIT {
 
     /** As at the first start. */
     private void readRunningVotes() {
-        primary.call(connection ->
-                Sql.of("UPDATE installation SET votes_read = FALSE, votes_read_until = NULL")
-                        .update(connection));
+        Sql.of("UPDATE installation SET votes_read = FALSE, votes_read_until = NULL")
+                .update(primary);
         while (backfill.importNextPage()) {
             // Repeat until everything is read.
         }

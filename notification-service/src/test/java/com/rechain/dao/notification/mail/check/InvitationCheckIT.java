@@ -137,11 +137,10 @@ class InvitationCheckIT {
     private String summary(String words) {
         await().atMost(LIMIT)
                 .until(() ->
-                        primary.call(c ->
-                                Sql.of(
+                        Sql.of(
                                                 "UPDATE summary SET due_at = ? WHERE planned = TRUE AND account_id = ?")
                                         .with(Instant.EPOCH, ada)
-                                        .update(c))
+                                        .update(primary)
                                 == 1);
         return sent.await(address, words).getText();
     }

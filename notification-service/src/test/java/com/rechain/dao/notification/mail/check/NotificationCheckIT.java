@@ -231,21 +231,18 @@ class NotificationCheckIT {
     }
 
     private List<String> mailStates(UUID accountId) {
-        return primary.call(c ->
-                Sql.of("SELECT state FROM mail WHERE account_id = ?")
-                        .with(accountId)
-                        .list(c, row -> row.getString(1)));
+        return Sql.of("SELECT state FROM mail WHERE account_id = ?", accountId)
+                .list(primary, row -> row.getString(1));
     }
 
     /** Makes the summary due, and returns the text of the mail with these words in its subject. */
     private String summary(String words) {
         await().atMost(LIMIT)
                 .until(() ->
-                        primary.call(c ->
-                                Sql.of(
+                        Sql.of(
                                                 "UPDATE summary SET due_at = ? WHERE planned = TRUE AND account_id = ?")
                                         .with(Instant.EPOCH, ada)
-                                        .update(c))
+                                        .update(primary)
                                 == 1);
         return sent.await(address, words).getText();
     }

@@ -74,17 +74,12 @@ class MailLeaseIT {
     }
 
     private void changeLease(Instant until) {
-        primary.call(connection ->
-                Sql.of("UPDATE mail SET due_at = ? WHERE id = ?")
-                        .with(until, id)
-                        .update(connection));
+        Sql.of("UPDATE mail SET due_at = ? WHERE id = ?", until, id).update(primary);
     }
 
     private String state() {
-        return primary.call(connection ->
-                        Sql.of("SELECT state FROM mail WHERE id = ?")
-                                .with(id)
-                                .first(connection, row -> row.getString(1)))
+        return Sql.of("SELECT state FROM mail WHERE id = ?", id)
+                .first(primary, row -> row.getString(1))
                 .orElseThrow();
     }
 

@@ -245,20 +245,18 @@ class MailPauseIT {
     }
 
     private String column(String name, UUID mail) {
-        return value(
-                Sql.of("SELECT CAST((" + name + ") AS CHAR) FROM mail WHERE id = ?").with(mail));
+        return value(Sql.of("SELECT CAST((" + name + ") AS CHAR) FROM mail WHERE id = ?", mail));
     }
 
     private String value(Sql query) {
-        return primary.call(connection -> query.first(connection, row -> row.getString(1)))
-                .orElseThrow();
+        return query.first(primary, row -> row.getString(1)).orElseThrow();
     }
 
     private void set(String columns, UUID mail) {
-        primary.call(Sql.of("UPDATE mail SET " + columns + " WHERE id = ?").with(mail)::update);
+        Sql.of("UPDATE mail SET " + columns + " WHERE id = ?", mail).update(primary);
     }
 
     private void change(String statement) {
-        primary.call(Sql.of(statement)::update);
+        Sql.of(statement).update(primary);
     }
 }

@@ -72,10 +72,9 @@ class DailySummaryIT {
         awaitPlan(hour);
         assertThat(ada.of("INVITED")).isEmpty();
 
-        primary.call(connection ->
-                Sql.of("UPDATE summary SET due_at = ? WHERE account_id = ?")
-                        .with(Instant.EPOCH.plusSeconds(1), ada.userId())
-                        .update(connection));
+        Sql.of("UPDATE summary SET due_at = ? WHERE account_id = ?")
+                .with(Instant.EPOCH.plusSeconds(1), ada.userId())
+                .update(primary);
 
         ada.await("INVITED", 2);
         await().atMost(LIMIT).until(() -> mailsWith("Second") == 1);
@@ -127,9 +126,8 @@ class DailySummaryIT {
     }
 
     private Optional<Instant> plan() {
-        return primary.call(connection ->
-                Sql.of("SELECT due_at FROM summary WHERE planned = TRUE AND account_id = ?")
-                        .with(ada.userId())
-                        .first(connection, row -> Columns.instant(row, 1)));
+        return Sql.of("SELECT due_at FROM summary WHERE planned = TRUE AND account_id = ?")
+                .with(ada.userId())
+                .first(primary, row -> Columns.instant(row, 1));
     }
 }

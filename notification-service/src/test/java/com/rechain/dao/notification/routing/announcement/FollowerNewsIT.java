@@ -143,8 +143,6 @@ class FollowerNewsIT {
                                 id);
         return Awaitility.await()
                 .atMost(Duration.ofMinutes(1))
-                .until(
-                        () -> primary.call(connection -> told.ids(connection)),
-                        ids -> !ids.isEmpty());
+                .until(() -> told.ids(primary), ids -> !ids.isEmpty());
     }
 }

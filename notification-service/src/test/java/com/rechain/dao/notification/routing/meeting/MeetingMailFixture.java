@@ -80,7 +80,7 @@ abstract class MeetingMailFixture {
                 Sql.of(
                                 "SELECT due_at FROM meeting_mailing WHERE meeting_id = ? AND kind = 'REMINDER'")
                         .with(meeting.id());
-        return primary.call(connection -> due.first(connection, row -> Columns.instant(row, 1)));
+        return due.first(primary, row -> Columns.instant(row, 1));
     }
 
     Response auditedDelivery() {
@@ -113,8 +113,6 @@ abstract class MeetingMailFixture {
     }
 
     boolean exists(String rows, Object value) {
-        return primary.call(connection ->
-                        Sql.of("SELECT 1 FROM " + rows).with(value).first(connection, _ -> true))
-                .isPresent();
+        return Sql.of("SELECT 1 FROM " + rows, value).exists(primary);
     }
 }

@@ -115,9 +115,8 @@ class InviteeMailIT {
 
         events.proposals().concluded(id, space.id(), "DEFEATED");
 
-        Sql ended = Sql.of("SELECT 1 FROM mail WHERE id = ? AND ended_at IS NOT NULL").with(result);
-        await().atMost(Duration.ofSeconds(60))
-                .until(() -> primary.call(c -> ended.first(c, _ -> true)).isPresent());
+        Sql ended = Sql.of("SELECT 1 FROM mail WHERE id = ? AND ended_at IS NOT NULL", result);
+        await().atMost(Duration.ofSeconds(60)).until(() -> ended.exists(primary));
         assertThat(mailbox.getMailsSentTo(address)).hasSize(1);
     }
 }

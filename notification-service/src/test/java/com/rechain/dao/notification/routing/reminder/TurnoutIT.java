@@ -147,19 +147,13 @@ class TurnoutIT {
         new Inbox(ada).awaitOne("VOTE_ENDS_SOON");
         String remindedAt = admin.request().get(TURNOUT, id).path("remindedAt");
 
-        primary.call(c ->
-                Sql.of(
-                                "UPDATE proposal SET started_at = ?, ends_at = ?, remind_at = ? WHERE id = ?")
-                        .with(Instant.EPOCH, Events.inHours(1), Instant.EPOCH, id)
-                        .update(c));
+        Sql.of("UPDATE proposal SET started_at = ?, ends_at = ?, remind_at = ? WHERE id = ?")
+                .with(Instant.EPOCH, Events.inHours(1), Instant.EPOCH, id)
+                .update(primary);
         await().atMost(Duration.ofSeconds(60))
                 .until(() ->
-                        primary.call(c ->
-                                        Sql.of(
-                                                        "SELECT 1 FROM proposal WHERE id = ? AND remind_at IS NULL")
-                                                .with(id)
-                                                .first(c, _ -> true))
-                                .isPresent());
+                        Sql.of("SELECT 1 FROM proposal WHERE id = ? AND remind_at IS NULL", id)
+                                .exists(primary));
 
         admin.request().get(TURNOUT, id).then().body("remindedAt", equalTo(remindedAt));
     }
@@ -187,8 +181,7 @@ class TurnoutIT {
                     started_at = ?, ends_at = ? WHERE id = ?\
                 """;
         Instant end = Events.inHours(hours);
-        primary.call(
-                c -> Sql.of(moved).with(end, end.minus(Duration.ofHours(48)), end, id).update(c));
+        Sql.of(moved, end, end.minus(Duration.ofHours(48)), end, id).update(primary);
     }
 
     @Test
@@ -236,9 +229,8 @@ class TurnoutIT {
     }
 
     private void remindedMinutesAgo(int minutes) {
-        primary.call(c ->
-                Sql.of("UPDATE proposal SET reminded_at = ? WHERE id = ?")
-                        .with(Events.now().minus(Duration.ofMinutes(minutes)), id)
-                        .update(c));
+        Sql.of("UPDATE proposal SET reminded_at = ? WHERE id = ?")
+                .with(Events.now().minus(Duration.ofMinutes(minutes)), id)
+                .update(primary);
     }
 }

@@ -65,13 +65,12 @@ class PersonalDataIT {
         events.spaces().joined(space.id(), ada);
         new Inbox(ada).awaitOne("JOINED");
         events.spaces().membership(space.id(), ada, "ADMIN", "ACTIVE");
-        primary.call(connection ->
-                Sql.of(
-                                "INSERT INTO webhook (id, space_id, url, events, active, version,"
-                                        + " created_by, created_at) VALUES (?, ?,"
-                                        + " 'https://example.org/secret', 'x', TRUE, 0, ?, ?)")
-                        .with(UUID.randomUUID(), space.id(), ada, Events.now())
-                        .update(connection));
+        Sql.of(
+                        "INSERT INTO webhook (id, space_id, url, events, active, version,"
+                                + " created_by, created_at) VALUES (?, ?,"
+                                + " 'https://example.org/secret', 'x', TRUE, 0, ?, ?)")
+                .with(UUID.randomUUID(), space.id(), ada, Events.now())
+                .update(primary);
 
         await().atMost(LIMIT)
                 .untilAsserted(() ->
@@ -121,14 +120,13 @@ class PersonalDataIT {
     /** A mail that waits until tomorrow, so that it is not sent meanwhile. */
     private UUID mailTo(String to) {
         UUID id = UUID.randomUUID();
-        primary.call(connection ->
-                Sql.of(
-                                "INSERT INTO mail (id, kind, account_id, address, details, urgent,"
-                                        + " state, tries, due_at, give_up_at, created_at) VALUES (?,"
-                                        + " 'ADDRESS_CHANGED', ?, ?, ?, TRUE, 'WAITING', 0, ?, ?, ?)")
-                        .with(id, ada, to, "{\"handle\":\"" + name + "\"}")
-                        .with(Events.inHours(24), Events.inHours(48), Events.now())
-                        .update(connection));
+        Sql.of(
+                        "INSERT INTO mail (id, kind, account_id, address, details, urgent,"
+                                + " state, tries, due_at, give_up_at, created_at) VALUES (?,"
+                                + " 'ADDRESS_CHANGED', ?, ?, ?, TRUE, 'WAITING', 0, ?, ?, ?)")
+                .with(id, ada, to, "{\"handle\":\"" + name + "\"}")
+                .with(Events.inHours(24), Events.inHours(48), Events.now())
+                .update(primary);
         return id;
     }
 

@@ -59,8 +59,7 @@ public class TrialPersonalData implements PersonalData, PersonalDataRemoval {
 
     private static PageQuery<String> notes(UUID personId) {
         return (connection, last) ->
-                Sql.of(NOTES)
-                        .with(personId.toString(), last == null ? "" : last)
+                Sql.of(NOTES, personId.toString(), last == null ? "" : last)
                         .list(connection, row -> row.getString(1));
     }
 
@@ -68,8 +67,7 @@ public class TrialPersonalData implements PersonalData, PersonalDataRemoval {
     private static PageQuery<Title> notes(UUID personId, String title) {
         return (connection, last) ->
                 last == null
-                        ? Sql.of("SELECT title FROM note WHERE title = ?")
-                                .with(title)
+                        ? Sql.of("SELECT title FROM note WHERE title = ?", title)
                                 .list(connection, row -> new Title(personId, row.getString(1)))
                         : List.of();
     }

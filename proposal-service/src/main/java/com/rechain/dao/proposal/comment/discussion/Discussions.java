@@ -69,25 +69,21 @@ public class Discussions {
     }
 
     public static DiscussionView find(Connection connection, UUID proposalId) throws SQLException {
-        return Sql.of(FIND)
-                .with(proposalId)
+        return Sql.of(FIND, proposalId)
                 .first(connection, Discussions::closed)
                 .orElseGet(() -> DiscussionView.open(proposalId));
     }
 
     /** Closes the discussion of a new proposal, without an entry in the moderation log. */
     public void closeFromTheStart(UUID proposalId, UUID by, String reason) {
-        primary.call(Sql.of(CLOSE).with(proposalId, clock.instant(), by, reason)::update);
+        Sql.of(CLOSE, proposalId, clock.instant(), by, reason).update(primary);
     }
 
     /** Closes the discussion. Repeating it changes nothing. */
     @Transactional
     public void close(UUID spaceId, UUID proposalId, UUID moderatorId, String reason) {
         int closed =
-                primary.call(connection ->
-                        Sql.of(CLOSE)
-                                .with(proposalId, clock.instant(), moderatorId, reason)
-                                .update(connection));
+                Sql.of(CLOSE, proposalId, clock.instant(), moderatorId, reason).update(primary);
         if (closed == 1) {
             log.add(
                     ModerationAction.DISCUSSION_CLOSED,
@@ -100,7 +96,7 @@ public class Discussions {
     /** Opens the discussion again. Repeating it changes nothing. */
     @Transactional
     public void open(UUID spaceId, UUID proposalId, UUID moderatorId, String reason) {
-        int opened = primary.call(Sql.of(OPEN).with(proposalId)::update);
+        int opened = Sql.of(OPEN, proposalId).update(primary);
         if (opened == 1) {
             log.add(
                     ModerationAction.DISCUSSION_OPENED,

@@ -126,7 +126,7 @@ public class ModerationLog {
     }
 
     private void add(ModerationEntry entry, List<String> fileKeys) {
-        primary.call(connection -> insert(entry).update(connection));
+        insert(entry).update(primary);
         outbox.append(EVENT, entry.spaceId(), new ModerationActed(entry, fileKeys));
     }
 
@@ -137,8 +137,7 @@ public class ModerationLog {
         UUID id = after == null ? Ids.AFTER_ALL : after.uuid(1);
         List<ModerationEntry> entries =
                 reads.read(connection ->
-                        Sql.of(READ)
-                                .with(spaceId, actedAt, actedAt, id, limit + 1)
+                        Sql.of(READ, spaceId, actedAt, actedAt, id, limit + 1)
                                 .list(connection, ModerationLog::entry));
         return Page.of(entries, limit, last -> Cursor.encode(last.actedAt(), last.id()));
     }

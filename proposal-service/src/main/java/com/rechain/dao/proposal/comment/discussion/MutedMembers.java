@@ -52,8 +52,7 @@ public class MutedMembers {
     /** When the member's mute ends; empty if the member is not muted. */
     Optional<Instant> until(UUID spaceId, UUID userId) {
         return reads.read(connection ->
-                Sql.of(UNTIL)
-                        .with(spaceId, userId, clock.instant())
+                Sql.of(UNTIL, spaceId, userId, clock.instant())
                         .first(connection, row -> Columns.instant(row, 1)));
     }
 
@@ -63,10 +62,7 @@ public class MutedMembers {
             UUID spaceId, UUID userId, UUID moderatorId, Instant until, String reason) {
         MutedMemberView muted =
                 new MutedMemberView(spaceId, userId, until, clock.instant(), moderatorId, reason);
-        primary.call(connection ->
-                Sql.of(MUTE)
-                        .with(spaceId, userId, until, muted.mutedAt(), moderatorId, reason)
-                        .update(connection));
+        Sql.of(MUTE, spaceId, userId, until, muted.mutedAt(), moderatorId, reason).update(primary);
         log.add(
                 ModerationAction.MEMBER_MUTED,
                 moderatorId,
@@ -79,9 +75,7 @@ public class MutedMembers {
     /** Lets the member comment again. Repeating it changes nothing. */
     @Transactional
     public void unmute(UUID spaceId, UUID userId, UUID moderatorId) {
-        int unmuted =
-                primary.call(connection ->
-                        Sql.of(UNMUTE).with(spaceId, userId, clock.instant()).update(connection));
+        int unmuted = Sql.of(UNMUTE, spaceId, userId, clock.instant()).update(primary);
         if (unmuted == 1) {
             log.add(
                     ModerationAction.MEMBER_UNMUTED,
@@ -96,8 +90,7 @@ public class MutedMembers {
         UUID after = Cursor.after(cursor);
         List<MutedMemberView> members =
                 reads.read(connection ->
-                        Sql.of(LIST)
-                                .with(spaceId, after, clock.instant(), limit + 1)
+                        Sql.of(LIST, spaceId, after, clock.instant(), limit + 1)
                                 .list(connection, MutedMembers::muted));
         return Page.of(members, limit, last -> Cursor.encode(last.userId()));
     }

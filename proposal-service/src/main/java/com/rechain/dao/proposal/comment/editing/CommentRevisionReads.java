@@ -17,8 +17,7 @@ final class CommentRevisionReads {
     /** The earlier revisions of a comment, oldest first. */
     static List<CommentRevisionView> list(Connection connection, UUID commentId)
             throws SQLException {
-        return Sql.of(LIST_BY_COMMENT)
-                .with(commentId)
+        return Sql.of(LIST_BY_COMMENT, commentId)
                 .list(
                         connection,
                         row ->

@@ -76,10 +76,8 @@ public class CommentReports {
         }
         Instant now = clock.instant();
         int added =
-                primary.call(connection ->
-                        Sql.of(ADD)
-                                .with(commentId, reporterId, spaceId, proposalId, reason, now)
-                                .update(connection));
+                Sql.of(ADD, commentId, reporterId, spaceId, proposalId, reason, now)
+                        .update(primary);
         if (added == 1) {
             outbox.append(
                     "comment.reported.v1",

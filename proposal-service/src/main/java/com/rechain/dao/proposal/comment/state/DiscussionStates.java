@@ -46,22 +46,15 @@ public class DiscussionStates {
     List<CommentState> comments(List<UUID> ids) {
         return ids.isEmpty()
                 ? List.of()
-                : primary.call(connection ->
-                        Sql.of(COMMENTS)
-                                .add(Sql.marks(ids.size()), ids.toArray())
-                                .list(connection, DiscussionStates::comment));
+                : Sql.of(COMMENTS).inList(ids).list(primary, DiscussionStates::comment);
     }
 
     List<Mute> mutes(List<UUID> accountIds) {
         return accountIds.isEmpty()
                 ? List.of()
-                : primary.call(connection ->
-                        Sql.of(MUTES)
-                                .with(clock.instant())
-                                .add(Sql.marks(accountIds.size()), accountIds.toArray())
-                                .list(
-                                        connection,
-                                        row -> new Mute(Columns.id(row, 1), Columns.id(row, 2))));
+                : Sql.of(MUTES, clock.instant())
+                        .inList(accountIds)
+                        .list(primary, row -> new Mute(Columns.id(row, 1), Columns.id(row, 2)));
     }
 
     private static CommentState comment(ResultSet row) throws SQLException {

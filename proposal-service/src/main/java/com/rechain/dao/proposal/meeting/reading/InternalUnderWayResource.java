@@ -37,7 +37,7 @@ public class InternalUnderWayResource {
     @GET
     public UnderWayApi.UnderWay underWay(@QueryParam("spaceId") @NotNull UUID spaceId) {
         return new UnderWayApi.UnderWay(
-                primary.call(Sql.of(MEETING).with(spaceId)::ids),
-                primary.call(Sql.of(VOTE).with(spaceId, Proposal.Identity.REHEARSAL)::ids));
+                Sql.of(MEETING, spaceId).ids(primary),
+                Sql.of(VOTE, spaceId, Proposal.Identity.REHEARSAL).ids(primary));
     }
 }

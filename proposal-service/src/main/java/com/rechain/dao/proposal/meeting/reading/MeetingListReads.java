@@ -126,9 +126,8 @@ public class MeetingListReads {
                 page(
                         connection,
                         Sql.of(COLUMNS)
-                                .where(
-                                        "space_id IN " + Sql.marks(spaceIds.size()),
-                                        spaceIds.toArray())
+                                .where("space_id IN ")
+                                .inList(spaceIds)
                                 .where(
                                         "state = 'NOTICED' AND NOT rehearsal AND ends_at > ?",
                                         clock.instant().minus(OVERRUN)),

@@ -81,8 +81,7 @@ public class RehearsalScheduler {
 
     /** Runs the action for each old rehearsal. One failure does not block the others. */
     private void forEachCreatedBefore(Instant time, Consumer<Meeting> action) {
-        for (Meeting old :
-                primary.call(connection -> Sql.of(OLD).with(time).list(connection, rows::read))) {
+        for (Meeting old : Sql.of(OLD, time).list(primary, rows::read)) {
             try {
                 action.accept(old);
             } catch (RuntimeException e) {
@@ -94,7 +93,7 @@ public class RehearsalScheduler {
     /** Deletes the meeting last, so that the next run can finish after a failure. */
     private void delete(Meeting rehearsal) {
         for (MeetingVote vote : rehearsal.votes()) {
-            DELETE_VOTE.forEach(sql -> primary.call(Sql.of(sql).with(vote.proposalId())::update));
+            DELETE_VOTE.forEach(sql -> Sql.of(sql, vote.proposalId()).update(primary));
         }
         meetings.deleteRehearsal(rehearsal);
     }

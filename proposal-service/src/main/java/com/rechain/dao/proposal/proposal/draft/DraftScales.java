@@ -109,8 +109,7 @@ public class DraftScales {
 
     /** Converts a space's drafts to its new decimals. A draft that does not fit keeps its own. */
     void convertDrafts(@Observes WeightDecimalsReported space) {
-        List<UUID> outdated =
-                primary.call(Sql.of(OUTDATED).with(space.spaceId(), space.decimals())::ids);
+        List<UUID> outdated = Sql.of(OUTDATED, space.spaceId(), space.decimals()).ids(primary);
         for (UUID id : outdated) {
             proposals
                     .lock(id)

@@ -57,16 +57,13 @@ public class PublicationService {
 
     /** Returns the headings of these proposals. Unpublished ones are left out. */
     List<Heading> headings(List<UUID> ids) {
-        return primary.call(connection ->
-                Sql.of(TITLES)
-                        .add(Sql.marks(ids.size()), ids.toArray())
-                        .list(
-                                connection,
-                                row ->
-                                        new Heading(
-                                                Columns.id(row, 1),
-                                                row.getString(2),
-                                                Columns.id(row, 3))));
+        return Sql.of(TITLES)
+                .inList(ids)
+                .list(
+                        primary,
+                        row ->
+                                new Heading(
+                                        Columns.id(row, 1), row.getString(2), Columns.id(row, 3)));
     }
 
     private static boolean isUndecided(ProposalRow row) {

@@ -42,19 +42,17 @@ class VoteSummaries {
 
     /** Returns the summaries of these proposals. Unpublished ones are left out. */
     List<VoteSummary> find(List<UUID> ids) {
-        return primary.call(connection ->
-                Sql.of(COLUMNS)
-                        .add("published_at IS NOT NULL AND id IN ")
-                        .add(Sql.marks(ids.size()), ids.toArray())
-                        .list(connection, VoteSummaries::summary));
+        return Sql.of(COLUMNS)
+                .add("published_at IS NOT NULL AND id IN ")
+                .inList(ids)
+                .list(primary, VoteSummaries::summary);
     }
 
     /** One page of the votes that have begun and are not decided, sorted by id. */
     List<VoteSummary> running(@Nullable UUID after, int limit) {
-        return primary.call(connection ->
-                Sql.of(COLUMNS)
-                        .add(RUNNING, after == null ? Ids.BEFORE_ALL : after, limit)
-                        .list(connection, VoteSummaries::summary));
+        return Sql.of(COLUMNS)
+                .add(RUNNING, after == null ? Ids.BEFORE_ALL : after, limit)
+                .list(primary, VoteSummaries::summary);
     }
 
     /**
@@ -62,11 +60,8 @@ class VoteSummaries {
      * weight amounts, and their electorate (or a possible runoff's) is not frozen yet.
      */
     List<Long> waitingWithAmounts(UUID spaceId) {
-        return primary
-                .call(connection ->
-                        Sql.of(BEFORE_AN_ELECTORATE)
-                                .with(spaceId)
-                                .list(connection, VoteSummaries::numberIfWaiting))
+        return Sql.of(BEFORE_AN_ELECTORATE, spaceId)
+                .list(primary, VoteSummaries::numberIfWaiting)
                 .stream()
                 .flatMap(Optional::stream)
                 .toList();

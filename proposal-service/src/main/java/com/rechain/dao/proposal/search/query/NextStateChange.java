@@ -44,8 +44,7 @@ public final class NextStateChange {
      * The first such instant after {@code now}; {@link PreparedResponse#FOREVER} if there is none.
      */
     public static Instant after(Connection connection, Instant now) throws SQLException {
-        return Sql.of(NEXT)
-                .with(Collections.nCopies(PARTS, now).toArray())
+        return Sql.of(NEXT, Collections.nCopies(PARTS, now).toArray())
                 .first(connection, row -> Optional.ofNullable(Columns.instantOrNull(row, "next")))
                 .flatMap(Function.identity())
                 .orElse(PreparedResponse.FOREVER);

@@ -86,7 +86,7 @@ public final class ProposalListQuery {
     }
 
     private static boolean isCommon(Connection connection, String label) throws SQLException {
-        return Sql.of(IS_COMMON).with(label).first(connection, row -> row.getInt(1)).orElse(0)
+        return Sql.of(IS_COMMON, label).first(connection, row -> row.getInt(1)).orElse(0)
                 > MAX_RARE_LABEL_COUNT;
     }
 

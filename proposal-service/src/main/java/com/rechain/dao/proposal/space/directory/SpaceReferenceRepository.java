@@ -37,26 +37,22 @@ public class SpaceReferenceRepository {
 
     /** The reference in the database of {@code connection}, which may be a replica. */
     static Optional<SpaceReference> find(Connection connection, UUID id) throws SQLException {
-        return Sql.of(FIND).with(id).first(connection, SpaceReferenceRepository::read);
+        return Sql.of(FIND, id).first(connection, SpaceReferenceRepository::read);
     }
 
     /** Stores {@code space} if it is new. A stored one is not changed. */
     public void add(SpaceReference space) {
-        primary.call(connection ->
-                Sql.of(ADD)
-                        .with(space.id(), space.slug(), space.name(), space.visibility())
-                        .with(space.version(), space.closedReason())
-                        .update(connection));
+        Sql.of(ADD, space.id(), space.slug(), space.name(), space.visibility())
+                .with(space.version(), space.closedReason())
+                .update(primary);
     }
 
     /** Stores {@code space}, unless the stored version is the same or newer. */
     public void change(SpaceReference space) {
         add(space);
-        primary.call(connection ->
-                Sql.of(CHANGE)
-                        .with(space.slug(), space.name(), space.visibility(), space.version())
-                        .with(space.closedReason(), space.id(), space.version())
-                        .update(connection));
+        Sql.of(CHANGE, space.slug(), space.name(), space.visibility(), space.version())
+                .with(space.closedReason(), space.id(), space.version())
+                .update(primary);
     }
 
     private static SpaceReference read(ResultSet row) throws SQLException {

@@ -90,8 +90,7 @@ final class TokenWeightSums {
         TokenRule rule = listing.rule();
         BigInteger unit = BigInteger.TEN.pow(rule.decimals() - rule.weightDecimals()).min(CEILING);
         BigInteger minBalance = rule.minimum().max(BigInteger.ONE).multiply(unit).min(CEILING);
-        return Sql.of(select)
-                .with(unit)
+        return Sql.of(select, unit)
                 .where(
                         "reading_id = ? AND balance >= ? AND holder_id NOT IN ",
                         listing.readingId(),
@@ -104,6 +103,6 @@ final class TokenWeightSums {
                 Stream.concat(Stream.of(Address.ZERO), rule.excluded().stream().map(Address::of))
                         .map(address -> WalletId.of(rule.chainId(), address))
                         .toArray();
-        return Sql.of(Sql.marks(ids.length)).with(ids);
+        return Sql.of(Sql.marks(ids.length), ids);
     }
 }

@@ -52,9 +52,8 @@ public final class HoldingRows {
             throws SQLException {
         return holderIds.isEmpty()
                 ? List.of()
-                : Sql.of(SELECT + " AND holder_id IN ")
-                        .with(readingId)
-                        .add(Sql.marks(holderIds.size()), holderIds.toArray())
+                : Sql.of(SELECT + " AND holder_id IN ", readingId)
+                        .inList(holderIds)
                         .list(connection, HoldingRows::read);
     }
 

@@ -24,7 +24,7 @@ public record ReadingLease(UUID readingId, UUID owner) {
 
     public boolean renew(Connection connection, Instant now) throws SQLException {
         return update(
-                connection, Sql.of("UPDATE token_reading SET due_at = ?").with(now.plus(DURATION)));
+                connection, Sql.of("UPDATE token_reading SET due_at = ?", now.plus(DURATION)));
     }
 
     public boolean save(
@@ -33,8 +33,7 @@ public record ReadingLease(UUID readingId, UUID owner) {
         Block block = progress.block();
         return update(
                 connection,
-                Sql.of(SAVE)
-                        .with(block.number(), block.hash(), block.time())
+                Sql.of(SAVE, block.number(), block.hash(), block.time())
                         .with(progress.scannedBlock(), progress.rescans(), progress.lastHolderId())
                         .with(progress.holderCount(), progress.sum(), waitingFor));
     }

@@ -47,11 +47,10 @@ public final class ReadingQueue {
         }
         // Update by id, because a range update would lock the readings of other workers.
         List<UUID> others =
-                Sql.of(SELECT_OVERDUE).with(reading.tokenId(), reading.kind(), now).ids(connection);
+                Sql.of(SELECT_OVERDUE, reading.tokenId(), reading.kind(), now).ids(connection);
         if (!others.isEmpty()) {
-            Sql.of("UPDATE token_reading SET due_at = ? WHERE due_at < ? AND id IN ")
-                    .with(now, now)
-                    .add(Sql.marks(others.size()), others.toArray())
+            Sql.of("UPDATE token_reading SET due_at = ? WHERE due_at < ? AND id IN ", now, now)
+                    .inList(others)
                     .update(connection);
         }
         return Optional.of(lease);

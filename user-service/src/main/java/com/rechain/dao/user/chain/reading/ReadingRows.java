@@ -54,8 +54,7 @@ public final class ReadingRows {
 
     public static Optional<BalanceReading> find(Connection connection, UUID id)
             throws SQLException {
-        return Sql.of("SELECT * FROM token_reading WHERE id = ?")
-                .with(id)
+        return Sql.of("SELECT * FROM token_reading WHERE id = ?", id)
                 .first(connection, ReadingRows::read);
     }
 
@@ -82,7 +81,7 @@ public final class ReadingRows {
 
     public static Optional<BalanceReading> newestUpTo(
             Connection connection, UUID tokenId, long block) throws SQLException {
-        return Sql.of(NEWEST).with(tokenId, block).first(connection, ReadingRows::read);
+        return Sql.of(NEWEST, tokenId, block).first(connection, ReadingRows::read);
     }
 
     /** Keeps a vote's reading at least until {@code until}; returns false if it has expired. */
@@ -117,7 +116,7 @@ public final class ReadingRows {
     }
 
     public static int delete(Connection connection, UUID id) throws SQLException {
-        return Sql.of("DELETE FROM token_reading WHERE id = ?").with(id).update(connection);
+        return Sql.of("DELETE FROM token_reading WHERE id = ?", id).update(connection);
     }
 
     static BalanceReading read(ResultSet row) throws SQLException {

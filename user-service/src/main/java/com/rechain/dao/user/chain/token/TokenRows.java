@@ -43,16 +43,14 @@ public final class TokenRows {
 
     /** The token; empty if it is being deleted. */
     public static Optional<Token> find(Connection connection, UUID id) throws SQLException {
-        return Sql.of("SELECT * FROM chain_token WHERE id = ? AND contract IS NOT NULL")
-                .with(id)
+        return Sql.of("SELECT * FROM chain_token WHERE id = ? AND contract IS NOT NULL", id)
                 .first(connection, TokenRows::read);
     }
 
     /** Inserts a token; returns false if a concurrent request has inserted it already. */
     public static boolean insert(Connection connection, Token token) throws SQLException {
         TokenFacts facts = token.facts();
-        return Sql.of(INSERT)
-                        .with(token.id(), token.chainId(), token.contract().bytes())
+        return Sql.of(INSERT, token.id(), token.chainId(), token.contract().bytes())
                         .with(
                                 truncateLine(facts.name(), 100),
                                 truncateLine(facts.symbol(), 20),
@@ -90,16 +88,13 @@ public final class TokenRows {
     }
 
     public static int markWithoutDelegates(Connection connection, UUID id) throws SQLException {
-        return Sql.of("UPDATE chain_token SET has_delegates = FALSE WHERE id = ?")
-                .with(id)
+        return Sql.of("UPDATE chain_token SET has_delegates = FALSE WHERE id = ?", id)
                 .update(connection);
     }
 
     public static int markReady(Connection connection, UUID id, BigInteger supply)
             throws SQLException {
-        return Sql.of(UPDATE_STATE)
-                .with(Token.State.READY, supply, null, null, id)
-                .update(connection);
+        return Sql.of(UPDATE_STATE, Token.State.READY, supply, null, null, id).update(connection);
     }
 
     public static int markRefused(Connection connection, Token token, TokenProblem why)
@@ -116,7 +111,7 @@ public final class TokenRows {
 
     public static List<UUID> askedBefore(Connection connection, Instant cutoff)
             throws SQLException {
-        return Sql.of("SELECT id FROM chain_token WHERE asked_at < ?").with(cutoff).ids(connection);
+        return Sql.of("SELECT id FROM chain_token WHERE asked_at < ?", cutoff).ids(connection);
     }
 
     /** Hides a token before it is deleted; false if it was requested since {@code cutoff}. */
@@ -128,7 +123,7 @@ public final class TokenRows {
     }
 
     public static int delete(Connection connection, UUID id) throws SQLException {
-        return Sql.of("DELETE FROM chain_token WHERE id = ?").with(id).update(connection);
+        return Sql.of("DELETE FROM chain_token WHERE id = ?", id).update(connection);
     }
 
     /** Cleans a text from a contract or node, and cuts it to the length of its column. */

@@ -25,20 +25,15 @@ public class SuspensionRows {
 
     /** Why an account is suspended; empty if it is not, or if no reason was stored. */
     public Optional<String> reason(UUID accountId) {
-        return primary.call(c ->
-                Sql.of("SELECT reason FROM account_suspension WHERE account_id = ?")
-                        .with(accountId)
-                        .first(c, row -> row.getString("reason")));
+        return Sql.of("SELECT reason FROM account_suspension WHERE account_id = ?", accountId)
+                .first(primary, row -> row.getString("reason"));
     }
 
     public void insert(UUID accountId, String reason, @Nullable UUID operatorId, Instant at) {
-        primary.call(c -> Sql.of(INSERT).with(accountId, reason, operatorId, at).update(c));
+        Sql.of(INSERT, accountId, reason, operatorId, at).update(primary);
     }
 
     public void delete(UUID accountId) {
-        primary.call(c ->
-                Sql.of("DELETE FROM account_suspension WHERE account_id = ?")
-                        .with(accountId)
-                        .update(c));
+        Sql.of("DELETE FROM account_suspension WHERE account_id = ?", accountId).update(primary);
     }
 }

@@ -34,7 +34,7 @@ public class Contacts {
         }
         Sql select = Sql.of(SELECT_ACTIVE + Sql.marks(ids.size()));
         ids.forEach(select::with);
-        return primary.call(c -> select.list(c, Contacts::read));
+        return select.list(primary, Contacts::read);
     }
 
     /**
@@ -49,10 +49,8 @@ public class Contacts {
 
     /** The language that an account has chosen, as a BCP 47 tag. */
     public Optional<String> locale(UUID accountId) {
-        return primary.call(c ->
-                        Sql.of("SELECT locale FROM account WHERE id = ?")
-                                .with(accountId)
-                                .first(c, row -> Optional.ofNullable(row.getString("locale"))))
+        return Sql.of("SELECT locale FROM account WHERE id = ?", accountId)
+                .first(primary, row -> Optional.ofNullable(row.getString("locale")))
                 .flatMap(locale -> locale);
     }
 

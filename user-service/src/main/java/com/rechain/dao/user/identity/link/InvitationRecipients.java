@@ -63,27 +63,21 @@ class InvitationRecipients {
     }
 
     private Map<UUID, Origin> origins(Object[] ids) {
-        return primary
-                .call(c ->
-                        Sql.of(SELECT_INVITATIONS)
-                                .add(Sql.marks(ids.length), ids)
-                                .list(
-                                        c,
-                                        row ->
-                                                new Origin(
-                                                        Columns.id(row, 1),
-                                                        Columns.id(row, 2),
-                                                        Columns.id(row, 3))))
+        return Sql.of(SELECT_INVITATIONS)
+                .inList(ids)
+                .list(
+                        primary,
+                        row ->
+                                new Origin(
+                                        Columns.id(row, 1), Columns.id(row, 2), Columns.id(row, 3)))
                 .stream()
                 .collect(Collectors.toMap(Origin::id, origin -> origin));
     }
 
     private Map<String, UUID> accounts(Object[] keys) {
-        return primary
-                .call(c ->
-                        Sql.of(SELECT_CONFIRMED_ACCOUNTS)
-                                .add(Sql.marks(keys.length), keys)
-                                .list(c, row -> Map.entry(row.getString(1), Columns.id(row, 2))))
+        return Sql.of(SELECT_CONFIRMED_ACCOUNTS)
+                .inList(keys)
+                .list(primary, row -> Map.entry(row.getString(1), Columns.id(row, 2)))
                 .stream()
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }

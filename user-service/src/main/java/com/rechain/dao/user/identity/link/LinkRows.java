@@ -32,87 +32,77 @@ class LinkRows {
     }
 
     void insert(MailLink link, @Nullable Instant revokedAt) {
-        primary.call(c ->
-                Sql.of(INSERT)
-                        .with(link.id(), link.kind(), link.accountId(), link.address())
-                        .with(link.subjectId(), link.createdAt(), link.expiresAt(), revokedAt)
-                        .update(c));
+        Sql.of(INSERT, link.id(), link.kind(), link.accountId(), link.address())
+                .with(link.subjectId(), link.createdAt(), link.expiresAt(), revokedAt)
+                .update(primary);
     }
 
     Optional<StoredLink> find(UUID id) {
-        return primary.call(c ->
-                Sql.of("SELECT * FROM mail_link WHERE id = ?").with(id).first(c, LinkRows::read));
+        return Sql.of("SELECT * FROM mail_link WHERE id = ?", id).first(primary, LinkRows::read);
     }
 
     List<StoredLink> find(List<UUID> ids) {
-        return primary.call(c ->
-                Sql.of("SELECT * FROM mail_link WHERE id IN ")
-                        .add(Sql.marks(ids.size()), ids.toArray())
-                        .list(c, LinkRows::read));
+        return Sql.of("SELECT * FROM mail_link WHERE id IN ")
+                .inList(ids)
+                .list(primary, LinkRows::read);
     }
 
     Optional<StoredLink> newest(UUID accountId, LinkKind kind) {
-        return primary.call(c ->
-                Sql.of(
-                                "SELECT * FROM mail_link WHERE account_id = ? AND kind = ? ORDER BY id DESC LIMIT 1")
-                        .with(accountId, kind)
-                        .first(c, LinkRows::read));
+        return Sql.of(
+                        "SELECT * FROM mail_link WHERE account_id = ? AND kind = ? ORDER BY id DESC LIMIT 1")
+                .with(accountId, kind)
+                .first(primary, LinkRows::read);
     }
 
     /** Marks an open link as used; returns false if it is not open any more. */
     boolean markUsed(UUID id, Instant now) {
-        return primary.call(c -> Sql.of(USE).with(now, id, now).update(c)) == 1;
+        return Sql.of(USE, now, id, now).update(primary) == 1;
     }
 
     void revoke(UUID accountId, Collection<LinkKind> kinds, Instant now) {
-        Sql revoke = Sql.of(REVOKE).with(now).add(" AND account_id = ?", accountId);
+        Sql revoke = Sql.of(REVOKE, now).add(" AND account_id = ?", accountId);
         revoke.add(" AND kind IN " + Sql.marks(kinds.size()));
         kinds.forEach(revoke::with);
-        primary.call(revoke::update);
+        revoke.update(primary);
     }
 
     /** Revokes the account's links of the same kind that are newer than {@code link}. */
     void revokeNewer(UUID accountId, MailLink link, Instant now) {
         Sql revoke =
-                Sql.of(REVOKE)
-                        .with(now)
+                Sql.of(REVOKE, now)
                         .add(" AND account_id = ? AND kind = ?", accountId, link.kind())
                         .add(" AND created_at >= ? AND id <> ?", link.createdAt(), link.id());
-        primary.call(revoke::update);
+        revoke.update(primary);
     }
 
     void revokeBySubject(Collection<UUID> subjectIds, Instant now) {
-        Sql revoke = Sql.of(REVOKE).with(now);
-        revoke.add(" AND subject_id IN " + Sql.marks(subjectIds.size()), subjectIds.toArray());
-        primary.call(revoke::update);
+        Sql revoke = Sql.of(REVOKE, now);
+        revoke.add(" AND subject_id IN ").inList(subjectIds);
+        revoke.update(primary);
     }
 
     void revokeBySubject(UUID subjectId, UUID accountId, LinkKind kind, Instant now) {
-        primary.call(c ->
-                Sql.of(REVOKE)
-                        .with(now)
-                        .add(
-                                " AND account_id = ? AND kind = ? AND subject_id = ?",
-                                accountId,
-                                kind,
-                                subjectId)
-                        .update(c));
+        Sql.of(REVOKE, now)
+                .add(
+                        " AND account_id = ? AND kind = ? AND subject_id = ?",
+                        accountId,
+                        kind,
+                        subjectId)
+                .update(primary);
     }
 
     void transfer(UUID from, UUID to) {
-        primary.call(
-                Sql.of("UPDATE mail_link SET account_id = ? WHERE account_id = ?").with(to, from)
-                        ::update);
+        Sql.of("UPDATE mail_link SET account_id = ? WHERE account_id = ?", to, from)
+                .update(primary);
     }
 
     /** Revokes all links of the account and erases their email addresses. */
     void revokeAndEraseAddresses(UUID accountId, Instant now) {
-        primary.call(c ->
-                Sql.of(
-                                "UPDATE mail_link SET address = '', revoked_at = COALESCE(revoked_at, ?)"
-                                        + " WHERE account_id = ?")
-                        .with(now, accountId)
-                        .update(c));
+        Sql.of(
+                        "UPDATE mail_link SET address = '', revoked_at = COALESCE(revoked_at, ?)"
+                                + " WHERE account_id = ?")
+                .with(now, accountId)
+                .update(primary);
     }
 
     private static StoredLink read(ResultSet row) throws SQLException {

@@ -33,49 +33,37 @@ class PasskeyRows {
 
     /** Stores a passkey. A duplicate credential id violates the unique key. */
     void insert(Passkey passkey) {
-        primary.call(c ->
-                Sql.of(INSERT)
-                        .with(passkey.id(), passkey.accountId(), passkey.name())
-                        .with(passkey.credentialId(), passkey.credential())
-                        .with(String.join(",", passkey.transports()), passkey.signCount())
-                        .with(passkey.backupEligible(), passkey.backedUp(), passkey.createdAt())
-                        .update(c));
+        Sql.of(INSERT, passkey.id(), passkey.accountId(), passkey.name())
+                .with(passkey.credentialId(), passkey.credential())
+                .with(String.join(",", passkey.transports()), passkey.signCount())
+                .with(passkey.backupEligible(), passkey.backedUp(), passkey.createdAt())
+                .update(primary);
     }
 
     /** The account's passkeys, the newest first. */
     List<Passkey> list(UUID accountId) {
-        return primary.call(c ->
-                Sql.of("SELECT * FROM passkey WHERE account_id = ? ORDER BY id DESC")
-                        .with(accountId)
-                        .list(c, PasskeyRows::read));
+        return Sql.of("SELECT * FROM passkey WHERE account_id = ? ORDER BY id DESC", accountId)
+                .list(primary, PasskeyRows::read);
     }
 
     Optional<Passkey> find(byte[] credentialId) {
-        return primary.call(c ->
-                Sql.of("SELECT * FROM passkey WHERE credential_id = ?")
-                        .with(credentialId)
-                        .first(c, PasskeyRows::read));
+        return Sql.of("SELECT * FROM passkey WHERE credential_id = ?", credentialId)
+                .first(primary, PasskeyRows::read);
     }
 
     Optional<Passkey> find(UUID accountId, UUID id) {
-        return primary.call(c ->
-                Sql.of("SELECT * FROM passkey WHERE account_id = ? AND id = ?")
-                        .with(accountId, id)
-                        .first(c, PasskeyRows::read));
+        return Sql.of("SELECT * FROM passkey WHERE account_id = ? AND id = ?", accountId, id)
+                .first(primary, PasskeyRows::read);
     }
 
     void rename(UUID accountId, UUID id, String name) {
-        primary.call(c ->
-                Sql.of("UPDATE passkey SET name = ? WHERE account_id = ? AND id = ?")
-                        .with(name, accountId, id)
-                        .update(c));
+        Sql.of("UPDATE passkey SET name = ? WHERE account_id = ? AND id = ?", name, accountId, id)
+                .update(primary);
     }
 
     void delete(UUID accountId, UUID id) {
-        primary.call(c ->
-                Sql.of("DELETE FROM passkey WHERE account_id = ? AND id = ?")
-                        .with(accountId, id)
-                        .update(c));
+        Sql.of("DELETE FROM passkey WHERE account_id = ? AND id = ?", accountId, id)
+                .update(primary);
     }
 
     /**
@@ -83,11 +71,9 @@ class PasskeyRows {
      * later counter meanwhile.
      */
     boolean markUsed(VerifiedPasskey used, Instant now) {
-        return primary.call(c ->
-                Sql.of(USE)
-                        .with(used.signCount(), used.backedUp(), now, used.passkeyId())
+        return Sql.of(USE, used.signCount(), used.backedUp(), now, used.passkeyId())
                         .with(used.signCount(), used.signCount())
-                        .update(c))
+                        .update(primary)
                 == 1;
     }
 

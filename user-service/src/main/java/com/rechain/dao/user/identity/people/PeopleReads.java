@@ -77,7 +77,7 @@ class PeopleReads {
     }
 
     private Versioned<Map<UUID, PublicAccountView>> load(List<UUID> ids, long requiredMicros) {
-        Sql people = Sql.of(SELECT_PEOPLE).where("id IN " + Sql.marks(ids.size()), ids.toArray());
+        Sql people = Sql.of(SELECT_PEOPLE).where("id IN ").inList(ids);
         return reads.read(
                 requiredMicros,
                 c ->

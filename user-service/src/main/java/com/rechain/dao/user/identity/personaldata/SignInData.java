@@ -62,16 +62,15 @@ class SignInData implements PersonalData {
         document.value(
                 "authenticatorAppSince",
                 document.read(connection ->
-                                Sql.of(APP)
-                                        .with(personId)
+                                Sql.of(APP, personId)
                                         .first(
                                                 connection,
                                                 row -> Columns.instant(row, "created_at")))
                         .orElse(null));
         document.value(
                 "recoveryCodes",
-                document.read(connection ->
-                        Sql.of(CODES).with(personId).list(connection, SignInData::code)));
+                document.read(
+                        connection -> Sql.of(CODES, personId).list(connection, SignInData::code)));
     }
 
     private static Identity identity(ResultSet row) throws SQLException {

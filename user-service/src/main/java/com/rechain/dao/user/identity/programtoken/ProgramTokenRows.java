@@ -30,60 +30,47 @@ class ProgramTokenRows {
     record OwnedToken(UUID accountId, ProgramTokenView token) {}
 
     void insert(UUID accountId, ProgramTokenView token, ProgramSecret secret) {
-        primary.call(c ->
-                Sql.of(INSERT)
-                        .with(token.id(), accountId, token.name(), token.scope(), secret.hash())
-                        .with(token.createdAt(), token.expiresAt())
-                        .update(c));
+        Sql.of(INSERT, token.id(), accountId, token.name(), token.scope(), secret.hash())
+                .with(token.createdAt(), token.expiresAt())
+                .update(primary);
     }
 
     int count(UUID accountId, Instant now) {
-        return primary.call(c ->
-                Sql.of("SELECT COUNT(*) FROM program_token WHERE account_id = ?" + VALID)
-                        .with(accountId, now)
-                        .first(c, row -> row.getInt(1))
-                        .orElseThrow());
+        return Sql.of("SELECT COUNT(*) FROM program_token WHERE account_id = ?" + VALID)
+                .with(accountId, now)
+                .first(primary, row -> row.getInt(1))
+                .orElseThrow();
     }
 
     /** Up to {@code limit} valid tokens with ids below {@code before}, newest first. */
     List<ProgramTokenView> list(UUID accountId, Instant now, UUID before, int limit) {
-        return primary.call(c ->
-                Sql.of("SELECT * FROM program_token WHERE account_id = ?" + VALID)
-                        .with(accountId, now)
-                        .add(" AND id < ? ORDER BY id DESC LIMIT ?", before, limit)
-                        .list(c, ProgramTokenRows::view));
+        return Sql.of("SELECT * FROM program_token WHERE account_id = ?" + VALID, accountId, now)
+                .add(" AND id < ? ORDER BY id DESC LIMIT ?", before, limit)
+                .list(primary, ProgramTokenRows::view);
     }
 
     Optional<OwnedToken> find(ProgramSecret secret, Instant now) {
-        return primary.call(c ->
-                Sql.of("SELECT * FROM program_token WHERE secret_hash = ?" + VALID)
-                        .with(secret.hash(), now)
-                        .first(c, row -> new OwnedToken(Columns.id(row, "account_id"), view(row))));
+        return Sql.of("SELECT * FROM program_token WHERE secret_hash = ?" + VALID)
+                .with(secret.hash(), now)
+                .first(primary, row -> new OwnedToken(Columns.id(row, "account_id"), view(row)));
     }
 
     void markUsed(UUID id, Instant now) {
-        primary.call(c ->
-                Sql.of("UPDATE program_token SET last_used_at = ? WHERE id = ?")
-                        .with(now, id)
-                        .update(c));
+        Sql.of("UPDATE program_token SET last_used_at = ? WHERE id = ?", now, id).update(primary);
     }
 
     /** Revokes one token; returns false if the account has no valid token with this id. */
     boolean revoke(UUID accountId, UUID id, Instant now) {
-        return primary.call(c ->
-                Sql.of(REVOKE).with(now, accountId, now).add(" AND id = ?", id).update(c))
-                == 1;
+        return Sql.of(REVOKE, now, accountId, now).add(" AND id = ?", id).update(primary) == 1;
     }
 
     void revokeAll(UUID accountId, Instant now) {
-        primary.call(c -> Sql.of(REVOKE).with(now, accountId, now).update(c));
+        Sql.of(REVOKE, now, accountId, now).update(primary);
     }
 
     void eraseNames(UUID accountId) {
-        primary.call(c ->
-                Sql.of("UPDATE program_token SET name = '' WHERE account_id = ?")
-                        .with(accountId)
-                        .update(c));
+        Sql.of("UPDATE program_token SET name = '' WHERE account_id = ?", accountId)
+                .update(primary);
     }
 
     private static ProgramTokenView view(ResultSet row) throws SQLException {

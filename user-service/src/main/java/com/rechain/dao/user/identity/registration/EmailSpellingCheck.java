@@ -28,8 +28,7 @@ class EmailSpellingCheck {
         if (keys.isEmpty()) {
             return false;
         }
-        Sql others =
-                Sql.of(LOCK_OTHER_SPELLINGS.formatted(Sql.marks(keys.size()))).with(keys.toArray());
-        return primary.call(c -> others.first(c, _ -> true)).isPresent();
+        return Sql.of(LOCK_OTHER_SPELLINGS.formatted(Sql.marks(keys.size())), keys.toArray())
+                .exists(primary);
     }
 }

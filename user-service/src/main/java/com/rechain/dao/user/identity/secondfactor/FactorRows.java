@@ -23,47 +23,39 @@ class FactorRows {
     }
 
     Factors count(UUID accountId) {
-        return primary.call(c ->
-                Sql.of(COUNT)
-                        .with(accountId, accountId, accountId)
-                        .first(
-                                c,
-                                row ->
-                                        new Factors(
-                                                row.getInt("passkeys"),
-                                                row.getInt("apps") > 0,
-                                                row.getInt("codes")))
-                        .orElseThrow());
+        return Sql.of(COUNT, accountId, accountId, accountId)
+                .first(
+                        primary,
+                        row ->
+                                new Factors(
+                                        row.getInt("passkeys"),
+                                        row.getInt("apps") > 0,
+                                        row.getInt("codes")))
+                .orElseThrow();
     }
 
     /** The ids of the passkeys, which are also a way to sign in without a password. */
     List<UUID> passkeys(UUID accountId) {
-        return primary.call(
-                c -> Sql.of("SELECT id FROM passkey WHERE account_id = ?").with(accountId).ids(c));
+        return Sql.of("SELECT id FROM passkey WHERE account_id = ?", accountId).ids(primary);
     }
 
     /** Locks the account's row until the transaction ends; false if it is not active. */
     boolean lock(UUID accountId) {
-        return primary.call(c ->
-                Sql.of("SELECT id FROM account WHERE id = ? AND status = 'ACTIVE' FOR UPDATE")
-                        .with(accountId)
-                        .first(c, _ -> true)
-                        .isPresent());
+        return Sql.of("SELECT id FROM account WHERE id = ? AND status = 'ACTIVE' FOR UPDATE")
+                .with(accountId)
+                .exists(primary);
     }
 
     void deleteAll(UUID accountId) {
         TABLES.forEach(table ->
-                primary.call(c ->
-                        Sql.of("DELETE FROM " + table + " WHERE account_id = ?")
-                                .with(accountId)
-                                .update(c)));
+                Sql.of("DELETE FROM " + table + " WHERE account_id = ?", accountId)
+                        .update(primary));
     }
 
     void deleteSince(UUID accountId, Instant instant) {
         TABLES.forEach(table ->
-                primary.call(c ->
-                        Sql.of("DELETE FROM " + table + " WHERE account_id = ? AND created_at > ?")
-                                .with(accountId, instant)
-                                .update(c)));
+                Sql.of("DELETE FROM " + table + " WHERE account_id = ? AND created_at > ?")
+                        .with(accountId, instant)
+                        .update(primary));
     }
 }

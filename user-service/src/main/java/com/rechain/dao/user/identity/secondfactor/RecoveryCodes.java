@@ -61,16 +61,13 @@ public class RecoveryCodes {
         Instant now = clock.instant();
         deleteAll(accountId);
         for (Hashed hashed : codes.codes()) {
-            primary.call(c ->
-                    Sql.of(INSERT)
-                            .with(accountId, hashed.code().number(), hashed.hash().phc(), now)
-                            .update(c));
+            Sql.of(INSERT, accountId, hashed.code().number(), hashed.hash().phc(), now)
+                    .update(primary);
         }
     }
 
     void deleteAll(UUID accountId) {
-        primary.call(c ->
-                Sql.of("DELETE FROM recovery_code WHERE account_id = ?").with(accountId).update(c));
+        Sql.of("DELETE FROM recovery_code WHERE account_id = ?", accountId).update(primary);
     }
 
     /**
@@ -87,20 +84,16 @@ public class RecoveryCodes {
     }
 
     private Optional<PasswordHash> find(UUID accountId, int number) {
-        return primary.call(c ->
-                Sql.of(FIND)
-                        .with(accountId, number)
-                        .first(c, row -> PasswordHash.parse(row.getString("code_hash"))));
+        return Sql.of(FIND, accountId, number)
+                .first(primary, row -> PasswordHash.parse(row.getString("code_hash")));
     }
 
     /** Marks a code as used, in the current transaction. Returns false if it already was. */
     @Transactional(TxType.MANDATORY)
     public boolean use(UUID accountId, Match match) {
-        return primary.call(c ->
-                Sql.of(USE)
-                        .with(clock.instant(), accountId, match.number())
+        return Sql.of(USE, clock.instant(), accountId, match.number())
                         .with(match.hash().phc())
-                        .update(c))
+                        .update(primary)
                 == 1;
     }
 }

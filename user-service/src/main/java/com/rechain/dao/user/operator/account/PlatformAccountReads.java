@@ -69,7 +69,7 @@ class PlatformAccountReads {
         }
         if (filter.email() != null) {
             List<String> keys = emailKeys(filter.email());
-            select.where("a.email_key IN " + Sql.marks(keys.size()), keys.toArray());
+            select.where("a.email_key IN ").inList(keys);
         }
         if (filter.wallet() != null) {
             select.where("a.wallet_address = ?", walletKey(filter.wallet()));

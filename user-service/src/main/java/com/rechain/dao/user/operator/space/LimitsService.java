@@ -50,7 +50,7 @@ class LimitsService {
 
     /** The limits of a space; empty if there is no such space. */
     Optional<LimitsView> find(UUID spaceId) {
-        return primary.call(c -> Sql.of(FIND).with(spaceId).first(c, this::view));
+        return Sql.of(FIND, spaceId).first(primary, this::view);
     }
 
     /** Sets the limits if {@code ifMatch} names their current version. */
@@ -65,11 +65,9 @@ class LimitsService {
         }
         Map<String, String> changes = changes(before, wanted);
         if (!changes.isEmpty()) {
-            primary.call(c ->
-                    Sql.of(SET)
-                            .with(spaceId, wanted.members(), wanted.openProposals())
-                            .with(wanted.invitationsPerDay(), before.version() + 1)
-                            .update(c));
+            Sql.of(SET, spaceId, wanted.members(), wanted.openProposals())
+                    .with(wanted.invitationsPerDay(), before.version() + 1)
+                    .update(primary);
             log.add(AuditKind.LIMITS_CHANGED, operatorId, Subject.space(spaceId), null, changes);
         }
         return new LimitsOutcome.Set(find(spaceId).orElseThrow());

@@ -61,7 +61,8 @@ class ListingService {
             setOfficial(operatorId, space.id(), false);
         }
         if (request.placement() == Placement.ORGANISATION) {
-            primary.call(Sql.of(OTHER_ORGANISATIONS).with(space.id())::ids)
+            Sql.of(OTHER_ORGANISATIONS, space.id())
+                    .ids(primary)
                     .forEach(id -> setPlacement(operatorId, id, Placement.BY_SIZE));
         }
         // Counting the members creates the listing row if the space is new.
@@ -80,8 +81,7 @@ class ListingService {
                                     "token",
                                     "must be false for a space without a token"));
         }
-        return primary.call(
-                Sql.of(LOCK_SPACES_OF_TOKEN).with(token.contract(), token.chainId())::ids);
+        return Sql.of(LOCK_SPACES_OF_TOKEN, token.contract(), token.chainId()).ids(primary);
     }
 
     private void setOfficial(UUID operatorId, UUID spaceId, boolean official) {
@@ -91,8 +91,8 @@ class ListingService {
     }
 
     private void setPlacement(UUID operatorId, UUID spaceId, Placement placement) {
-        Sql update = Sql.of(PLACE).with(placement.level(), spaceId, placement.level());
-        if (primary.call(update::update) == 1) {
+        Sql update = Sql.of(PLACE, placement.level(), spaceId, placement.level());
+        if (update.update(primary) == 1) {
             audit(operatorId, spaceId, Map.of("placement", placement.name()));
         }
     }

@@ -84,10 +84,9 @@ public class AuditLog {
             @Nullable String reason,
             Map<String, String> details) {
         Sql insert =
-                Sql.of(INSERT)
-                        .with(Ids.next(), kind, actorId, subject.userId(), subject.spaceId())
+                Sql.of(INSERT, Ids.next(), kind, actorId, subject.userId(), subject.spaceId())
                         .with(reason, UncheckedJson.text(json, details), clock.instant());
-        primary.call(insert::update);
+        insert.update(primary);
     }
 
     /** A page of the entries that {@code filter} describes, newest first. */

@@ -41,9 +41,9 @@ public class UsedPictures {
             }
         }
         primary.call(connection -> {
-            int changed = Sql.of(DELETE).with(subjectId).update(connection);
+            int changed = Sql.of(DELETE, subjectId).update(connection);
             for (String hash : hashes) {
-                changed += Sql.of(INSERT).with(subjectId, hash).update(connection);
+                changed += Sql.of(INSERT, subjectId, hash).update(connection);
             }
             return changed;
         });

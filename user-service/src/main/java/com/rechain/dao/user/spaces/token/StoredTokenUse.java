@@ -29,7 +29,6 @@ class StoredTokenUse implements SpacesOfToken {
     }
 
     private boolean exists(Token token, boolean evenClosed) {
-        Sql space = Sql.of(SPACE).with(token.contract().hex(), token.chainId(), evenClosed);
-        return primary.call(c -> space.first(c, _ -> true)).isPresent();
+        return Sql.of(SPACE, token.contract().hex(), token.chainId(), evenClosed).exists(primary);
     }
 }

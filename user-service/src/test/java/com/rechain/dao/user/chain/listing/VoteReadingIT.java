@@ -53,10 +53,9 @@ class VoteReadingIT {
     /** Retries of unfinished readings would use up the calls that later tests allow. */
     @AfterEach
     void dropUnfinishedReadings() {
-        primary.call(
-                Sql.of(
-                                "UPDATE token_reading SET state = 'EXPIRED', lease_owner = NULL WHERE state = 'PENDING' AND kind = 'VOTE'")
-                        ::update);
+        Sql.of(
+                        "UPDATE token_reading SET state = 'EXPIRED', lease_owner = NULL WHERE state = 'PENDING' AND kind = 'VOTE'")
+                .update(primary);
     }
 
     @Test
@@ -206,14 +205,14 @@ class VoteReadingIT {
                 TokenHolderListings.class);
         String count = "UPDATE token_reading SET holders = ? WHERE token_id = ?";
 
-        primary.call(Sql.of(count).with(1_000_000, token)::update);
+        Sql.of(count, 1_000_000, token).update(primary);
         TokenApi.entries(api.rule(), start, null, 1).then().statusCode(200);
         new InternalApi()
                 .publishingInSecret(space, ada.id())
                 .then()
                 .body("tokenProblem", containsString("A secret vote can have at most 100000"));
 
-        primary.call(Sql.of(count).with(1_000_001, token)::update);
+        Sql.of(count, 1_000_001, token).update(primary);
         TokenApi.entries(api.rule(), start, null, 1).then().statusCode(422);
         new InternalApi()
                 .publishing(space, ada.id(), start, List.of())

@@ -51,10 +51,9 @@ class TokenPurgeIT {
     }
 
     private int rows(String table, int holder) {
-        return primary.call(
-                        Sql.of("SELECT holder_id FROM " + table + " WHERE holder_id = ?")
-                                        .with(idOf(address(holder)))
-                                ::ids)
+        return Sql.of("SELECT holder_id FROM " + table + " WHERE holder_id = ?")
+                .with(idOf(address(holder)))
+                .ids(primary)
                 .size();
     }
 }

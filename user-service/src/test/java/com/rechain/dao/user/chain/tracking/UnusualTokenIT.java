@@ -103,7 +103,7 @@ class UnusualTokenIT {
         sound.read();
         api.read();
 
-        primary.call(Sql.of(Files.readString(MIGRATION).replaceAll("--.*|;", "").strip())::update);
+        Sql.of(Files.readString(MIGRATION).replaceAll("--.*|;", "").strip()).update(primary);
 
         assertThat(List.of(sound, api))
                 .map(one ->

@@ -188,6 +188,6 @@ class NotificationAddressIT {
 
     private void backdate(String table, String column) {
         String update = "UPDATE %s SET created_at = ? WHERE %s = ?".formatted(table, column);
-        primary.call(c -> Sql.of(update).with(Instant.EPOCH, holder.id()).update(c));
+        Sql.of(update, Instant.EPOCH, holder.id()).update(primary);
     }
 }

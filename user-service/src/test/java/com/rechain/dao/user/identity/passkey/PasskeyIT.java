@@ -171,10 +171,9 @@ class PasskeyIT {
     void changesNeedARecentSignInOrThePassword() {
         Person ada = Person.create();
         String id = new SoftAuthenticator().registers(ada).path("passkey.id");
-        primary.call(c ->
-                Sql.of("UPDATE session SET created_at = ? WHERE account_id = ?")
-                        .with(Instant.now().minusSeconds(3_600), ada.id())
-                        .update(c));
+        Sql.of("UPDATE session SET created_at = ? WHERE account_id = ?")
+                .with(Instant.now().minusSeconds(3_600), ada.id())
+                .update(primary);
 
         for (Response response :
                 new Response[] {
@@ -206,11 +205,8 @@ class PasskeyIT {
 
         for (String table : new String[] {"passkey", "totp", "recovery_code"}) {
             boolean left =
-                    primary.call(c ->
-                            Sql.of("SELECT 1 FROM " + table + " WHERE account_id = ?")
-                                    .with(ada.id())
-                                    .first(c, _ -> true)
-                                    .isPresent());
+                    Sql.of("SELECT 1 FROM " + table + " WHERE account_id = ?", ada.id())
+                            .exists(primary);
             assertThat(left).as(table).isFalse();
         }
     }

@@ -131,12 +131,11 @@ class ArchiveIT {
         Person ada = Person.create();
         List<String> codes = AuthenticatorApp.of(ada).recoveryCodes();
         SoftAuthenticator.of(ada);
-        primary.call(connection ->
-                Sql.of(
-                                "INSERT INTO linked_identity (id, account_id, issuer, subject, label, original,"
-                                        + " created_at) VALUES (?, ?, 'https://login.example.org', ?, 'Ada', FALSE, ?)")
-                        .with(UUID.randomUUID(), ada.id(), ada.handle(), Instant.EPOCH)
-                        .update(connection));
+        Sql.of(
+                        "INSERT INTO linked_identity (id, account_id, issuer, subject, label, original,"
+                                + " created_at) VALUES (?, ?, 'https://login.example.org', ?, 'Ada', FALSE, ?)")
+                .with(UUID.randomUUID(), ada.id(), ada.handle(), Instant.EPOCH)
+                .update(primary);
 
         String account = unzip(ada.asks().get(DATA)).get("account.json");
 

@@ -91,10 +91,9 @@ class ProgramTokenIT {
     void tokensExpireAndEndWithTheAccount() {
         Person ada = Person.create();
         String expired = creates(ada, "READ").path("token");
-        primary.call(c ->
-                Sql.of("UPDATE program_token SET expires_at = ? WHERE account_id = ?")
-                        .with(Instant.now(), ada.id())
-                        .update(c));
+        Sql.of("UPDATE program_token SET expires_at = ? WHERE account_id = ?")
+                .with(Instant.now(), ada.id())
+                .update(primary);
         String valid = creates(ada, "READ").path("token");
         exchanges(expired).then().statusCode(401);
         exchanges(valid).then().statusCode(200);

@@ -88,11 +88,10 @@ class MailboxIT {
     }
 
     private int holders(String name) {
-        return primary.call(c ->
-                Sql.of("SELECT COUNT(*) FROM account WHERE email_key IN (?, ?)")
-                        .with(name + UNICODE, name + PUNYCODE)
-                        .first(c, row -> row.getInt(1))
-                        .orElseThrow());
+        return Sql.of("SELECT COUNT(*) FROM account WHERE email_key IN (?, ?)")
+                .with(name + UNICODE, name + PUNYCODE)
+                .first(primary, row -> row.getInt(1))
+                .orElseThrow();
     }
 
     /** Registers, and retries after a 503 because both registrations waited for the same lock. */
@@ -109,12 +108,11 @@ class MailboxIT {
     }
 
     private void moves(String handle, String email) {
-        primary.call(c ->
-                Sql.of(
-                                "UPDATE account SET email = ?, email_key = ?, email_verified_at = UTC_TIMESTAMP(6) WHERE handle = ?")
-                        .with(email)
-                        .with(email)
-                        .with(handle)
-                        .update(c));
+        Sql.of(
+                        "UPDATE account SET email = ?, email_key = ?, email_verified_at = UTC_TIMESTAMP(6) WHERE handle = ?")
+                .with(email)
+                .with(email)
+                .with(handle)
+                .update(primary);
     }
 }

@@ -33,10 +33,9 @@ class RegistrationWarmUpIT {
     }
 
     private int rehearsed() {
-        return primary.call(c ->
-                Sql.of("SELECT COUNT(*) FROM account WHERE display_name = ?")
-                        .with(RegistrationWarmUp.NAME)
-                        .list(c, row -> row.getInt(1))
-                        .getFirst());
+        return Sql.of("SELECT COUNT(*) FROM account WHERE display_name = ?")
+                .with(RegistrationWarmUp.NAME)
+                .list(primary, row -> row.getInt(1))
+                .getFirst();
     }
 }

@@ -129,10 +129,9 @@ class RecoveryIT {
         Person ada = mailbox.aConfirmedPerson();
         SoftAuthenticator passkey = SoftAuthenticator.of(ada);
         for (String table : List.of("passkey", "recovery_code")) {
-            primary.call(c ->
-                    Sql.of("UPDATE " + table + " SET created_at = ? WHERE account_id = ?")
-                            .with(Instant.now().minus(Duration.ofDays(30)), ada.id())
-                            .update(c));
+            Sql.of("UPDATE " + table + " SET created_at = ? WHERE account_id = ?")
+                    .with(Instant.now().minus(Duration.ofDays(30)), ada.id())
+                    .update(primary);
         }
         steals(ada);
 

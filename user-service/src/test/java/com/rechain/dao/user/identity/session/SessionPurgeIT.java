@@ -33,18 +33,14 @@ class SessionPurgeIT {
 
     private void end(Person person, Duration ago) {
         Instant end = Instant.now().truncatedTo(ChronoUnit.MICROS).minus(ago);
-        primary.call(c ->
-                Sql.of("UPDATE session SET expires_at = ? WHERE account_id = ?")
-                        .with(end)
-                        .with(person.id())
-                        .update(c));
+        Sql.of("UPDATE session SET expires_at = ? WHERE account_id = ?", end)
+                .with(person.id())
+                .update(primary);
     }
 
     private int sessionsOf(Person person) {
-        return primary.call(c ->
-                Sql.of("SELECT COUNT(*) FROM session WHERE account_id = ?")
-                        .with(person.id())
-                        .list(c, row -> row.getInt(1))
-                        .getFirst());
+        return Sql.of("SELECT COUNT(*) FROM session WHERE account_id = ?", person.id())
+                .list(primary, row -> row.getInt(1))
+                .getFirst();
     }
 }

@@ -113,17 +113,16 @@ class SigningKeysIT {
         Person ada = Person.create();
 
         List<String> found =
-                primary.call(c ->
-                        Sql.of(
-                                        """
-                                        SELECT secret AS text FROM credential WHERE account_id = ?
-                                        UNION ALL SELECT HEX(private_key) FROM signing_key
-                                        UNION ALL SELECT HEX(t.token_hash) FROM refresh_token t
-                                            JOIN session s ON s.id = t.session_id WHERE s.account_id = ?\
-                                        """)
-                                .with(ada.id())
-                                .with(ada.id())
-                                .list(c, row -> row.getString("text")));
+                Sql.of(
+                                """
+                                SELECT secret AS text FROM credential WHERE account_id = ?
+                                UNION ALL SELECT HEX(private_key) FROM signing_key
+                                UNION ALL SELECT HEX(t.token_hash) FROM refresh_token t
+                                    JOIN session s ON s.id = t.session_id WHERE s.account_id = ?\
+                                """)
+                        .with(ada.id())
+                        .with(ada.id())
+                        .list(primary, row -> row.getString("text"));
 
         assertThat(found).hasSizeGreaterThanOrEqualTo(3);
         assertThat(found.getFirst()).startsWith("$argon2id$v=19$m=256,t=2,p=1$");

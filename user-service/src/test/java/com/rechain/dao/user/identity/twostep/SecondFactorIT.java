@@ -141,10 +141,7 @@ class SecondFactorIT {
     void afterAHundredWrongCodesInARowTheAppIsNotAskedAnyMore() {
         Person ada = Person.create();
         AuthenticatorApp app = AuthenticatorApp.of(ada);
-        primary.call(c ->
-                Sql.of("UPDATE totp SET failures = 100 WHERE account_id = ?")
-                        .with(ada.id())
-                        .update(c));
+        Sql.of("UPDATE totp SET failures = 100 WHERE account_id = ?", ada.id()).update(primary);
 
         refused(PendingSignIn.of(ada).with("code", app.code(1)));
 

@@ -169,11 +169,10 @@ class RegisterIT {
         admit(Map.of("invitationId", invite(address), "name", "Jo")).statusCode(200);
         invite(Person.newHandle() + "@example.org");
         String expired = invite(Person.newHandle() + "@example.org");
-        primary.call(
-                Sql.of(
-                                        "UPDATE invitation SET sent_at = '2020-01-01', expires_at = '2020-01-02' WHERE id = ?")
-                                .with(UUID.fromString(expired))
-                        ::update);
+        Sql.of(
+                        "UPDATE invitation SET sent_at = '2020-01-01', expires_at = '2020-01-02' WHERE id = ?")
+                .with(UUID.fromString(expired))
+                .update(primary);
         meeting.fake().json().withObjectProperty("details").put("endsAt", "2100-01-01T00:00:00Z");
 
         internal.request()
@@ -259,10 +258,9 @@ class RegisterIT {
 
         jo.asks().delete("/api/v1/users/me").then().statusCode(204);
         assertThat(
-                        primary.call(
-                                Sql.of("SELECT person_id FROM register_entry WHERE space_id = ?")
-                                                .with(meeting.space())
-                                        ::ids))
+                        Sql.of("SELECT person_id FROM register_entry WHERE space_id = ?")
+                                .with(meeting.space())
+                                .ids(primary))
                 .isEmpty();
     }
 

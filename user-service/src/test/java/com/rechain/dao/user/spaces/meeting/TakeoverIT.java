@@ -49,12 +49,9 @@ class TakeoverIT extends TakeoverFixture {
         String address = newAddress();
         String dieter = admitted(address, "MEMBER");
         UUID id = UUID.fromString(invitation);
-        primary.call(
-                Sql.of("UPDATE mail_link SET revoked_at = created_at WHERE subject_id = ?").with(id)
-                        ::update);
-        primary.call(
-                Sql.of("UPDATE invitation SET expires_at = '2020-01-02' WHERE id = ?").with(id)
-                        ::update);
+        Sql.of("UPDATE mail_link SET revoked_at = created_at WHERE subject_id = ?", id)
+                .update(primary);
+        Sql.of("UPDATE invitation SET expires_at = '2020-01-02' WHERE id = ?", id).update(primary);
 
         asksForSignInMail(address);
 

@@ -138,8 +138,7 @@ public record MeetingVoterRoll(
         List<Flow> page;
         do {
             page =
-                    Sql.of(FLOWS)
-                            .with(box.proposalId(), all.size(), PAGE_OF_FLOWS)
+                    Sql.of(FLOWS, box.proposalId(), all.size(), PAGE_OF_FLOWS)
                             .list(connection, MeetingVoterRoll::flow);
             all.addAll(page);
         } while (page.size() == PAGE_OF_FLOWS);

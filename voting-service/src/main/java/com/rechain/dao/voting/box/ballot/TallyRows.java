@@ -61,7 +61,7 @@ public final class TallyRows {
         add(
                 tally,
                 connection,
-                Sql.of(COUNTERS).with(box.proposalId()),
+                Sql.of(COUNTERS, box.proposalId()),
                 counter -> choiceOfCounter(box, counter));
         return tally;
     }
@@ -76,8 +76,7 @@ public final class TallyRows {
                 turnout,
                 box,
                 Box.SECRET_COUNTER,
-                Sql.of(TURNOUT)
-                        .with(box.proposalId())
+                Sql.of(TURNOUT, box.proposalId())
                         .first(connection, row -> new Count(Columns.number(row, 1), row.getLong(2)))
                         .orElseThrow());
         return turnout;
@@ -90,11 +89,7 @@ public final class TallyRows {
         UUID after = Ids.BEFORE_ALL;
         while (!after.equals(Ids.AFTER_ALL)) {
             UUID last = endOfPart(connection, box.proposalId(), after, part).orElse(Ids.AFTER_ALL);
-            add(
-                    tally,
-                    connection,
-                    Sql.of(sql).with(box.proposalId(), after, last),
-                    box::parseChoice);
+            add(tally, connection, Sql.of(sql, box.proposalId(), after, last), box::parseChoice);
             after = last;
         }
         return tally;
@@ -102,7 +97,7 @@ public final class TallyRows {
 
     private static Optional<UUID> endOfPart(
             Connection connection, UUID proposalId, UUID after, int part) throws SQLException {
-        return Sql.of(END_OF_PART).with(proposalId, after, part - 1).ids(connection).stream()
+        return Sql.of(END_OF_PART, proposalId, after, part - 1).ids(connection).stream()
                 .findFirst();
     }
 
@@ -112,9 +107,7 @@ public final class TallyRows {
      */
     public static Optional<Instant> lastFirstCast(Connection connection, UUID proposalId)
             throws SQLException {
-        return Sql.of(LATEST_CAST_AT)
-                .with(proposalId)
-                .first(connection, row -> Columns.instant(row, 1));
+        return Sql.of(LATEST_CAST_AT, proposalId).first(connection, row -> Columns.instant(row, 1));
     }
 
     /** Adds the change of a counter to a tally. */

@@ -31,8 +31,7 @@ AND flow.amount = entry.own_weight + entry.received_weight\
     static boolean delegatesEntireWeight(
             Connection connection, UUID proposalId, UUID ownerId, UUID targetId)
             throws SQLException {
-        return Sql.of(FLOW_OF_ENTIRE_WEIGHT)
-                .with(proposalId, ownerId, targetId)
+        return Sql.of(FLOW_OF_ENTIRE_WEIGHT, proposalId, ownerId, targetId)
                 .first(connection, row -> row.getInt(1))
                 .isPresent();
     }

@@ -75,8 +75,7 @@ public final class AttendanceJournalRows {
         List<JournalEntry> page;
         do {
             page =
-                    Sql.of(ENTRIES_AFTER)
-                            .with(meetingId, number + all.size(), PAGE)
+                    Sql.of(ENTRIES_AFTER, meetingId, number + all.size(), PAGE)
                             .list(
                                     connection,
                                     row ->

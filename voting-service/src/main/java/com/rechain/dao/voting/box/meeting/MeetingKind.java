@@ -80,8 +80,7 @@ WHERE flow.proposal_id = ? AND ballot.cast_by IS NOT NULL\
         if (rules.isSecret() || rules.delegation().depth() == 0) {
             return Map.of();
         }
-        return Sql.of(PROXY_BALLOTS)
-                .with(proposalId)
+        return Sql.of(PROXY_BALLOTS, proposalId)
                 .list(connection, row -> Map.entry(Columns.id(row, 1), Columns.id(row, 2)))
                 .stream()
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));

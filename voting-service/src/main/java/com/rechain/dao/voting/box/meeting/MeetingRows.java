@@ -43,49 +43,44 @@ final class MeetingRows {
             @Nullable UUID subjectId) {}
 
     static Optional<Head> head(Connection connection, UUID meetingId) throws SQLException {
-        return Sql.of(HEAD).with(meetingId).first(connection, MeetingRows::read);
+        return Sql.of(HEAD, meetingId).first(connection, MeetingRows::read);
     }
 
     static Head lock(Connection connection, UUID meetingId) throws SQLException {
-        return Sql.of(HEAD + " FOR UPDATE")
-                .with(meetingId)
+        return Sql.of(HEAD + " FOR UPDATE", meetingId)
                 .first(connection, MeetingRows::read)
                 .orElseThrow();
     }
 
     /** Locks the row. A new row has version 0, and the transaction must fill it in. */
     static Head lockOrCreate(Connection connection, UUID meetingId) throws SQLException {
-        Sql.of(INSERT_IF_MISSING).with(meetingId).update(connection);
+        Sql.of(INSERT_IF_MISSING, meetingId).update(connection);
         return lock(connection, meetingId);
     }
 
     static String document(Connection connection, UUID meetingId) throws SQLException {
-        return Sql.of(DOCUMENT)
-                .with(meetingId)
-                .first(connection, row -> row.getString(1))
-                .orElseThrow();
+        return Sql.of(DOCUMENT, meetingId).first(connection, row -> row.getString(1)).orElseThrow();
     }
 
     static void replace(Connection connection, Meeting meeting, String document)
             throws SQLException {
-        Sql.of(REPLACE)
-                .with(meeting.version(), meeting.steps().size(), document, meeting.id())
+        Sql.of(REPLACE, meeting.version(), meeting.steps().size(), document, meeting.id())
                 .update(connection);
     }
 
     static int setAnnouncedVersion(Connection connection, UUID meetingId, long version)
             throws SQLException {
-        return Sql.of(ANNOUNCE).with(version, meetingId).update(connection);
+        return Sql.of(ANNOUNCE, version, meetingId).update(connection);
     }
 
     static int setSubject(Connection connection, UUID meetingId, @Nullable UUID subjectId)
             throws SQLException {
-        return Sql.of(SET_SUBJECT).with(subjectId, meetingId).update(connection);
+        return Sql.of(SET_SUBJECT, subjectId, meetingId).update(connection);
     }
 
     static void setEntryCount(Connection connection, UUID meetingId, int entries)
             throws SQLException {
-        Sql.of(SET_ENTRY_COUNT).with(entries, meetingId).update(connection);
+        Sql.of(SET_ENTRY_COUNT, entries, meetingId).update(connection);
     }
 
     private static Head read(ResultSet row) throws SQLException {

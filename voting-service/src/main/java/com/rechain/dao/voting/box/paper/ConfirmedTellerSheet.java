@@ -44,8 +44,7 @@ public record ConfirmedTellerSheet(JsonNode fields, @Nullable Urn urn, Count cas
         }
         JsonNode fields = StrictJson.parse(logged.get()).orElseThrow();
         Urn urn = MeetingRecords.urnOf(logged.get()).orElse(null);
-        return Sql.of(CAST)
-                .with(box.proposalId(), Instant.parse(fields.path("at").asText()))
+        return Sql.of(CAST, box.proposalId(), Instant.parse(fields.path("at").asText()))
                 .first(
                         connection,
                         row ->

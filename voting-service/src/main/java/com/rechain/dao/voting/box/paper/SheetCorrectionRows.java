@@ -57,8 +57,7 @@ public final class SheetCorrectionRows {
             UUID voterId = all.isEmpty() ? Ids.BEFORE_ALL : all.getLast().voterId();
             UUID enteredBy = all.isEmpty() ? Ids.BEFORE_ALL : all.getLast().enteredBy();
             page =
-                    Sql.of(PAGE_AFTER)
-                            .with(proposalId, voterId, voterId, enteredBy, PAGE)
+                    Sql.of(PAGE_AFTER, proposalId, voterId, voterId, enteredBy, PAGE)
                             .list(connection, SheetCorrectionRows::correction);
             all.addAll(page);
         } while (page.size() == PAGE);

@@ -51,8 +51,7 @@ public final class TellerSheetRows {
     private TellerSheetRows() {}
 
     public static Sheet find(Connection connection, UUID proposalId) throws SQLException {
-        return Sql.of(FIND)
-                .with(proposalId)
+        return Sql.of(FIND, proposalId)
                 .first(connection, TellerSheetRows::sheet)
                 .orElse(Sheet.UNTOUCHED);
     }
@@ -81,32 +80,29 @@ public final class TellerSheetRows {
      */
     public static void waive(Connection connection, UUID proposalId, @Nullable UUID by)
             throws SQLException {
-        Sql.of(WAIVE)
-                .with(proposalId, by != null && size(connection, proposalId) == 0, by)
+        Sql.of(WAIVE, proposalId, by != null && size(connection, proposalId) == 0, by)
                 .update(connection);
     }
 
     public static int size(Connection connection, UUID proposalId) throws SQLException {
-        return Sql.of(SIZE).with(proposalId).first(connection, row -> row.getInt(1)).orElseThrow();
+        return Sql.of(SIZE, proposalId).first(connection, row -> row.getInt(1)).orElseThrow();
     }
 
     public static List<Sheet.Line> lines(Connection connection, UUID proposalId)
             throws SQLException {
-        return Sql.of(LINES + " ORDER BY voter_id")
-                .with(proposalId)
+        return Sql.of(LINES + " ORDER BY voter_id", proposalId)
                 .list(connection, TellerSheetRows::line);
     }
 
     public static Optional<Sheet.Line> lineOf(Connection connection, UUID proposalId, UUID voterId)
             throws SQLException {
-        return Sql.of(LINES + AND_VOTER)
-                .with(proposalId, voterId)
+        return Sql.of(LINES + AND_VOTER, proposalId, voterId)
                 .first(connection, TellerSheetRows::line);
     }
 
     public static void replaceAll(Connection connection, UUID proposalId, TellerSheetEdit edit)
             throws SQLException {
-        Sql.of(REMOVE).with(proposalId).update(connection);
+        Sql.of(REMOVE, proposalId).update(connection);
         add(connection, proposalId, edit);
     }
 
@@ -115,7 +111,7 @@ public final class TellerSheetRows {
             Connection connection, UUID proposalId, UUID voterId, TellerSheetEdit edit)
             throws SQLException {
         if (edit.corrects()) {
-            Sql.of(REMOVE + AND_VOTER).with(proposalId, voterId).update(connection);
+            Sql.of(REMOVE + AND_VOTER, proposalId, voterId).update(connection);
         }
         add(connection, proposalId, edit);
     }
@@ -140,7 +136,7 @@ public final class TellerSheetRows {
     /** Selects the votes that still await their sheet after {@link Sheet#dueAt}. */
     public static Sql overdue(Instant now) {
         Instant since = now.minus(Sheet.LONGEST_WAIT);
-        return Sql.of(OVERDUE).with(since, since);
+        return Sql.of(OVERDUE, since, since);
     }
 
     private static Sheet sheet(ResultSet row) throws SQLException {

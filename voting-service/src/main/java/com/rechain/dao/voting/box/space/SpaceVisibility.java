@@ -88,6 +88,6 @@ public class SpaceVisibility {
     }
 
     private static Optional<String> find(Connection connection, UUID spaceId) throws SQLException {
-        return Sql.of(FIND).with(spaceId).first(connection, row -> row.getString(1));
+        return Sql.of(FIND, spaceId).first(connection, row -> row.getString(1));
     }
 }

@@ -207,7 +207,7 @@ public class BallotTables {
 
     private List<Ballot> page(UUID proposalId, UUID after) {
         return reads.read(connection ->
-                Sql.of(READ).with(proposalId, after, PAGE).list(connection, BallotTables::ballot));
+                Sql.of(READ, proposalId, after, PAGE).list(connection, BallotTables::ballot));
     }
 
     private static Ballot ballot(ResultSet row) throws SQLException {

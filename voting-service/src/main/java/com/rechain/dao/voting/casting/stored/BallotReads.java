@@ -86,8 +86,7 @@ public class BallotReads {
 
     public Optional<MyBallot> findOwn(Box box, UUID voterId) {
         return reads.read(connection ->
-                        Sql.of(BALLOT_OF_VOTER)
-                                .with(box.proposalId(), voterId)
+                        Sql.of(BALLOT_OF_VOTER, box.proposalId(), voterId)
                                 .first(connection, BallotReads::readRow))
                 .map(this::withReceipt);
     }
@@ -96,9 +95,8 @@ public class BallotReads {
     List<MyBallot> castByProxyHolder(Box box, UUID holderId, List<UUID> giverIds) {
         return reads
                 .read(connection ->
-                        Sql.of(BY_HOLDER)
-                                .with(box.proposalId(), holderId)
-                                .add(Sql.marks(giverIds.size()), giverIds.toArray())
+                        Sql.of(BY_HOLDER, box.proposalId(), holderId)
+                                .inList(giverIds)
                                 .list(connection, BallotReads::readRow))
                 .stream()
                 .map(this::withReceipt)
@@ -108,8 +106,7 @@ public class BallotReads {
     /** The revision of a voter's current ballot; 0 if there is none. */
     public int revision(Box box, UUID voterId) {
         return reads.read(connection ->
-                        Sql.of(REVISION)
-                                .with(box.proposalId(), voterId)
+                        Sql.of(REVISION, box.proposalId(), voterId)
                                 .first(connection, row -> row.getInt(1)))
                 .orElse(0);
     }
@@ -132,7 +129,7 @@ public class BallotReads {
                 after == null
                         ? MAX_WEIGHT
                         : after.bigNumber(1).min(MAX_WEIGHT).max(BigInteger.ZERO);
-        Sql select = Sql.of(BY_WEIGHT).with(box.proposalId(), weight, weight, id, limit + 1);
+        Sql select = Sql.of(BY_WEIGHT, box.proposalId(), weight, weight, id, limit + 1);
         return Page.of(
                 replica.read(connection -> select.list(connection, BallotReads::ballot)),
                 limit,
@@ -154,8 +151,7 @@ public class BallotReads {
         Instant castAt = after == null ? END_OF_TIME : after.instant(0);
         UUID id = after == null ? Ids.AFTER_ALL : after.uuid(1);
         return replica.read(connection ->
-                Sql.of(sql)
-                        .with(of, castAt, castAt, id, limit + 1)
+                Sql.of(sql, of, castAt, castAt, id, limit + 1)
                         .list(connection, BallotReads::readRow));
     }
 

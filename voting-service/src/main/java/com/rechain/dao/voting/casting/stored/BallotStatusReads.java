@@ -119,8 +119,7 @@ public class BallotStatusReads {
     private static Optional<RowWithView> read(Connection connection, Box box, UUID voterId)
             throws SQLException {
         Row row =
-                Sql.of(STATUS)
-                        .with(voterId, box.proposalId())
+                Sql.of(STATUS, voterId, box.proposalId())
                         .first(connection, found -> row(found, voterId))
                         .orElse(null);
         if (row == null) {

@@ -87,8 +87,7 @@ final class ArchiveRows {
     /** A page of the vote's entries in the public log: position and hash, below {@code size}. */
     static List<Line<Long>> entries(Connection connection, UUID proposalId, long after, long size)
             throws SQLException {
-        return Sql.of(ENTRIES)
-                .with(proposalId, after, size, PAGE)
+        return Sql.of(ENTRIES, proposalId, after, size, PAGE)
                 .list(
                         connection,
                         row ->
@@ -99,8 +98,7 @@ final class ArchiveRows {
     /** A page of the vote's log records, keyed by their hashes. */
     static List<Line<String>> records(Connection connection, UUID proposalId, String after)
             throws SQLException {
-        return Sql.of(RECORDS)
-                .with(proposalId, HexFormat.of().parseHex(after), PAGE)
+        return Sql.of(RECORDS, proposalId, HexFormat.of().parseHex(after), PAGE)
                 .list(
                         connection,
                         row ->
@@ -111,8 +109,7 @@ final class ArchiveRows {
 
     static List<Line<UUID>> members(Connection connection, UUID proposalId, UUID after)
             throws SQLException {
-        return Sql.of(MEMBERS)
-                .with(proposalId, after, PAGE)
+        return Sql.of(MEMBERS, proposalId, after, PAGE)
                 .list(
                         connection,
                         row -> {
@@ -131,8 +128,7 @@ final class ArchiveRows {
 
     static List<Line<UUID>> invitees(Connection connection, UUID proposalId, UUID after)
             throws SQLException {
-        return Sql.of(INVITEES)
-                .with(proposalId, after, PAGE)
+        return Sql.of(INVITEES, proposalId, after, PAGE)
                 .list(
                         connection,
                         row ->
@@ -147,8 +143,7 @@ final class ArchiveRows {
 
     static List<Line<Integer>> flows(Connection connection, UUID proposalId, int after)
             throws SQLException {
-        return Sql.of(FLOWS)
-                .with(proposalId, after, PAGE)
+        return Sql.of(FLOWS, proposalId, after, PAGE)
                 .list(
                         connection,
                         row ->
@@ -163,8 +158,7 @@ final class ArchiveRows {
 
     static List<Line<UUID>> ballots(Connection connection, UUID proposalId, UUID after, int limit)
             throws SQLException {
-        return Sql.of(BALLOTS)
-                .with(proposalId, after, limit)
+        return Sql.of(BALLOTS, proposalId, after, limit)
                 .list(
                         connection,
                         row -> {
@@ -201,8 +195,7 @@ final class ArchiveRows {
      */
     static List<Line<Revision>> labels(Connection connection, UUID proposalId, Revision after)
             throws SQLException {
-        return Sql.of(LABELS)
-                .with(proposalId, after.voterId(), after.voterId(), after.number(), PAGE)
+        return Sql.of(LABELS, proposalId, after.voterId(), after.voterId(), after.number(), PAGE)
                 .list(
                         connection,
                         row -> {
@@ -226,8 +219,7 @@ final class ArchiveRows {
      */
     static List<Line<Revision>> replaced(Connection connection, UUID proposalId, Revision after)
             throws SQLException {
-        return Sql.of(REPLACED)
-                .with(proposalId, after.voterId(), after.voterId(), after.number(), PAGE)
+        return Sql.of(REPLACED, proposalId, after.voterId(), after.voterId(), after.number(), PAGE)
                 .list(
                         connection,
                         row ->

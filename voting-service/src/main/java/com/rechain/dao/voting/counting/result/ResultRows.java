@@ -28,7 +28,7 @@ public final class ResultRows {
 
     /** Claims the result for this transaction; returns false if another one is certifying it. */
     public static boolean claim(Connection connection, UUID proposalId) throws SQLException {
-        return !Sql.of(CLAIM).with(proposalId).ids(connection).isEmpty();
+        return !Sql.of(CLAIM, proposalId).ids(connection).isEmpty();
     }
 
     public static void insert(Connection connection, StoredResult result) throws SQLException {
@@ -44,8 +44,7 @@ public final class ResultRows {
 
     public static Optional<StoredResult> find(Connection connection, UUID proposalId)
             throws SQLException {
-        return Sql.of(FIND)
-                .with(proposalId)
+        return Sql.of(FIND, proposalId)
                 .first(
                         connection,
                         row ->

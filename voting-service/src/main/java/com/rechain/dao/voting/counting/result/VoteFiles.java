@@ -128,8 +128,7 @@ class VoteFiles {
         return reads.read(
                         requiredMicros,
                         connection ->
-                                Sql.of(READ)
-                                        .with(proposalId, after, PAGE)
+                                Sql.of(READ, proposalId, after, PAGE)
                                         .list(connection, VoteFiles::ballot))
                 .value();
     }

@@ -41,7 +41,7 @@ public final class CounterBatch {
         }
         return new CounterBatch(
                 Sql.of(COUNTERS)
-                        .add(Sql.marks(ids.size()), ids.toArray())
+                        .inList(ids)
                         .add(BY_CHOICE)
                         .list(connection, CounterBatch::counter));
     }

@@ -53,7 +53,7 @@ final class TallyAnnouncementRows {
     static Sql claiming(
             UUID proposalId, Map<String, Count> counters, Instant now, Instant lastBefore) {
         byte[] fingerprint = fingerprint(counters);
-        return Sql.of(CLAIM).with(now, fingerprint, proposalId, lastBefore, fingerprint);
+        return Sql.of(CLAIM, now, fingerprint, proposalId, lastBefore, fingerprint);
     }
 
     /** A hash of a tally's counters, which does not depend on their order. */

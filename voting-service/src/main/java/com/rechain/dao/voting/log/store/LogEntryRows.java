@@ -43,8 +43,7 @@ public final class LogEntryRows {
     /** The entries from {@code from} to just before {@code to}, as far as they exist. */
     public static List<LogEntry> range(Connection connection, long from, long to)
             throws SQLException {
-        return Sql.of(RANGE)
-                .with(from, to)
+        return Sql.of(RANGE, from, to)
                 .list(
                         connection,
                         row ->
@@ -55,8 +54,7 @@ public final class LogEntryRows {
 
     public static Optional<Long> position(Connection connection, LogEntry entry)
             throws SQLException {
-        return Sql.of(POSITION)
-                .with(entry.proposalId(), hash(entry))
+        return Sql.of(POSITION, entry.proposalId(), hash(entry))
                 .first(connection, row -> row.getLong(1));
     }
 

@@ -42,7 +42,7 @@ public final class LogHeadRows {
 
     /** Takes the lease; returns false if an unexpired lease exists. */
     public static boolean takeLease(Connection connection, UUID sequencer) throws SQLException {
-        return Sql.of(TAKE_LEASE).with(sequencer).update(connection) == 1;
+        return Sql.of(TAKE_LEASE, sequencer).update(connection) == 1;
     }
 
     /**
@@ -56,8 +56,7 @@ public final class LogHeadRows {
             SignedNote note,
             UUID sequencer)
             throws SQLException {
-        return Sql.of(ADVANCE)
-                        .with(tree.size(), tree.state(), note.toString(), sequencer)
+        return Sql.of(ADVANCE, tree.size(), tree.state(), note.toString(), sequencer)
                         .with(before == null ? null : before.note().toString())
                         .update(connection)
                 == 1;
@@ -68,14 +67,12 @@ public final class LogHeadRows {
      */
     public static boolean endOrigin(Connection connection, SignedCheckpoint last)
             throws SQLException {
-        return Sql.of(END_ORIGIN).with(last.note().toString()).update(connection) == 1;
+        return Sql.of(END_ORIGIN, last.note().toString()).update(connection) == 1;
     }
 
     public static int storeWitnessed(Connection connection, SignedCheckpoint cosigned)
             throws SQLException {
-        return Sql.of(WITNESSED)
-                .with(cosigned.note().toString(), cosigned.size())
-                .update(connection);
+        return Sql.of(WITNESSED, cosigned.note().toString(), cosigned.size()).update(connection);
     }
 
     private static LogHead read(ResultSet row) throws SQLException {

@@ -26,7 +26,7 @@ public final class LogKeyRows {
 
     /** Publishes a key, unless it is already published. */
     public static void add(Connection connection, NoteKey key, long size) throws SQLException {
-        Sql.of(ADD).with(key.toString(), size).update(connection);
+        Sql.of(ADD, key.toString(), size).update(connection);
     }
 
     /** All published keys, oldest first. */

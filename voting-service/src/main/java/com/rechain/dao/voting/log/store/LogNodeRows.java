@@ -43,8 +43,7 @@ public final class LogNodeRows {
 
     /** The hashes of a tile, as far as they exist. */
     public static List<byte[]> hashesOf(Connection connection, Tile tile) throws SQLException {
-        return Sql.of(TILE)
-                .with(tile.level(), tile.first(), tile.first() + tile.width())
+        return Sql.of(TILE, tile.level(), tile.first(), tile.first() + tile.width())
                 .list(connection, row -> row.getBytes(1));
     }
 }

@@ -50,14 +50,13 @@ public final class LogQueueRows {
         for (LogEntry entry : entries) {
             bytes.put(Ids.toBytes(entry.proposalId())).put(HexFormat.of().parseHex(entry.hash()));
         }
-        return Sql.of(ADD)
-                .with(ShardSlot.of(entries.getFirst().proposalId()), Ids.next(), bytes.array());
+        return Sql.of(
+                ADD, ShardSlot.of(entries.getFirst().proposalId()), Ids.next(), bytes.array());
     }
 
     /** The oldest rows. The rows of one proposal are in commit order. */
     public static List<QueuedEntries> oldest(Connection connection, int limit) throws SQLException {
-        return Sql.of(OLDEST)
-                .with(limit)
+        return Sql.of(OLDEST, limit)
                 .list(
                         connection,
                         row ->
@@ -72,10 +71,9 @@ public final class LogQueueRows {
     public static int delete(Connection connection, List<QueuedEntries> rows) throws SQLException {
         Object[] lanes = rows.stream().map(QueuedEntries::lane).distinct().toArray();
         return Sql.of(DELETE)
-                .add(Sql.marks(lanes.length), lanes)
-                .add(
-                        " AND id IN " + Sql.marks(rows.size()),
-                        rows.stream().map(QueuedEntries::id).toArray())
+                .inList(lanes)
+                .add(" AND id IN ")
+                .inList(rows.stream().map(QueuedEntries::id).toList())
                 .update(connection);
     }
 

@@ -34,8 +34,7 @@ public final class LogRecordRows {
         RANDOM.nextBytes(salt);
         String document = record.canonical(HexFormat.of().formatHex(salt));
         String hash = Sha256.hex(document);
-        Sql.of(ADD)
-                .with(record.proposalId(), HexFormat.of().parseHex(hash), record.kind(), document)
+        Sql.of(ADD, record.proposalId(), HexFormat.of().parseHex(hash), record.kind(), document)
                 .update(connection);
         LogQueueRows.add(connection, List.of(new LogEntry(record.proposalId(), hash)));
         return hash;
@@ -46,8 +45,7 @@ public final class LogRecordRows {
      */
     public static Optional<LogEntry> find(
             Connection connection, UUID proposalId, VoteRecord.Kind kind) throws SQLException {
-        return Sql.of(HASH_BY_KIND)
-                .with(proposalId, kind)
+        return Sql.of(HASH_BY_KIND, proposalId, kind)
                 .first(
                         connection,
                         row -> new LogEntry(proposalId, HexFormat.of().formatHex(row.getBytes(1))));
@@ -62,6 +60,6 @@ public final class LogRecordRows {
     /** The texts of all of a vote's records of a kind, unordered. */
     public static List<String> documents(
             Connection connection, UUID proposalId, VoteRecord.Kind kind) throws SQLException {
-        return Sql.of(DOCUMENT).with(proposalId, kind).list(connection, row -> row.getString(1));
+        return Sql.of(DOCUMENT, proposalId, kind).list(connection, row -> row.getString(1));
     }
 }

@@ -53,9 +53,8 @@ record AttendeeWeights(WeightScale scale, List<MeetingRecord.Attendee> attendees
             throws SQLException {
         for (List<UUID> some :
                 people.stream().gather(Gatherers.windowFixed(IDS_PER_QUERY)).toList()) {
-            Sql.of(WEIGHTS)
-                    .with(box.proposalId())
-                    .add(Sql.marks(some.size()), some.toArray())
+            Sql.of(WEIGHTS, box.proposalId())
+                    .inList(some)
                     .list(
                             connection,
                             row -> new MeetingRecord.Attendee(Columns.id(row, 1), row.getString(2)))

@@ -71,9 +71,7 @@ final class NamedBallotRows {
     }
 
     private static Sql among(String select, Box box, List<UUID> members) {
-        return Sql.of(select)
-                .with(box.proposalId())
-                .add(Sql.marks(members.size()), members.toArray());
+        return Sql.of(select, box.proposalId()).inList(members);
     }
 
     private static NamedBallot own(Box box, ResultSet row) throws SQLException {

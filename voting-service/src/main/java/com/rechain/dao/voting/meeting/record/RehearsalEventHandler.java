@@ -122,7 +122,7 @@ class RehearsalEventHandler implements EventHandler {
     private void deleteAll(String sql, UUID id) {
         int deleted;
         do {
-            deleted = primary.call(Sql.of(sql).with(id, ROWS_PER_STATEMENT)::update);
+            deleted = Sql.of(sql, id, ROWS_PER_STATEMENT).update(primary);
         } while (deleted == ROWS_PER_STATEMENT);
     }
 }

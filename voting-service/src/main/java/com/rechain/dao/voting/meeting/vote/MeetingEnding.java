@@ -68,7 +68,7 @@ public class MeetingEnding implements VoteEnding {
     @Override
     public void cancelOverdue() {
         VoteCloser.forEachVote(
-                primary.call(TellerSheetRows.overdue(clock.instant())::ids),
+                TellerSheetRows.overdue(clock.instant()).ids(primary),
                 proposalId ->
                         primary.transact(
                                 connection -> cancelIfAwaitingPaper(connection, proposalId)));

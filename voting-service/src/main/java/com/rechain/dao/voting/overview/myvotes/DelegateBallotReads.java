@@ -39,7 +39,6 @@ class DelegateBallotReads {
                         .toArray();
         return ids.length == 0
                 ? List.of()
-                : reads.read(
-                        c -> Sql.of(VOTED).with(holderId).add(Sql.marks(ids.length), ids).ids(c));
+                : reads.read(c -> Sql.of(VOTED, holderId).inList(ids).ids(c));
     }
 }

@@ -71,8 +71,7 @@ public class MyVotes {
         UUID proposalId = after == null ? Ids.AFTER_ALL : after.uuid(1);
         List<BallotInVote> rows =
                 reads.read(connection ->
-                        Sql.of(CAST)
-                                .with(voterId, castAt, castAt, proposalId, limit + 1)
+                        Sql.of(CAST, voterId, castAt, castAt, proposalId, limit + 1)
                                 .list(connection, MyVotes::cast));
         return page(rows, limit);
     }

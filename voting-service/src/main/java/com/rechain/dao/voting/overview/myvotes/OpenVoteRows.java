@@ -123,7 +123,7 @@ final class OpenVoteRows {
                         after.spaceId(),
                         after.spaceId(),
                         after.proposalId())
-                .add(Sql.marks(spaceIds.size()), spaceIds.toArray());
+                .inList(spaceIds);
     }
 
     static OpenVote vote(ResultSet row) throws SQLException {

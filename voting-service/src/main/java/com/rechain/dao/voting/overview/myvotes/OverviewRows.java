@@ -71,9 +71,8 @@ record OverviewRows(List<OpenVote> open, List<BallotInVote> cast) {
         Collection<UUID> spaces = spaceIds.isEmpty() ? List.of(Ids.BEFORE_ALL) : spaceIds;
         List<OpenVote> open = new ArrayList<>();
         List<BallotInVote> cast = new ArrayList<>();
-        Sql.of(OPEN)
-                .with(voterId, voterId, now)
-                .add(Sql.marks(spaces.size()), spaces.toArray())
+        Sql.of(OPEN, voterId, voterId, now)
+                .inList(spaces)
                 .add(CAST, MAX_OPEN, voterId, PageLimit.DEFAULT + 1)
                 .list(
                         connection,

@@ -49,11 +49,8 @@ public class VoterSpaces {
     /** Adds the voters of votes that have opened. */
     public void addNew() {
         List<Vote> votes =
-                primary.call(connection ->
-                        Sql.of(OPEN_AND_NEW)
-                                .list(
-                                        connection,
-                                        row -> new Vote(Columns.id(row, 1), Columns.id(row, 2))));
+                Sql.of(OPEN_AND_NEW)
+                        .list(primary, row -> new Vote(Columns.id(row, 1), Columns.id(row, 2)));
         for (Vote vote : votes) {
             try {
                 add(vote);
@@ -66,7 +63,7 @@ public class VoterSpaces {
     }
 
     static List<UUID> find(Connection connection, UUID voterId) throws SQLException {
-        return Sql.of(FIND).with(voterId).ids(connection);
+        return Sql.of(FIND, voterId).ids(connection);
     }
 
     private void add(Vote vote) {
@@ -75,12 +72,11 @@ public class VoterSpaces {
             add(vote.spaceId(), voters);
             voters = voters.size() < CHUNK ? List.of() : voters(vote, voters.getLast());
         }
-        primary.call(connection -> Sql.of(MARK_LISTED).with(vote.proposalId()).update(connection));
+        Sql.of(MARK_LISTED, vote.proposalId()).update(primary);
     }
 
     private List<UUID> voters(Vote vote, UUID after) {
-        return primary.call(
-                connection -> Sql.of(VOTERS).with(vote.proposalId(), after, CHUNK).ids(connection));
+        return Sql.of(VOTERS, vote.proposalId(), after, CHUNK).ids(primary);
     }
 
     private void add(UUID spaceId, List<UUID> voters) {

@@ -116,16 +116,14 @@ class BallotPersonalData implements PersonalData {
         return (connection, last) -> {
             Instant castAt = last == null ? BEGINNING : last.firstCastAt();
             UUID proposalId = last == null ? Ids.BEFORE_ALL : last.box().proposalId();
-            return Sql.of(VOTES)
-                    .with(personId, castAt, castAt, proposalId)
+            return Sql.of(VOTES, personId, castAt, castAt, proposalId)
                     .list(connection, BallotPersonalData::vote);
         };
     }
 
     private static PageQuery<OwnBallot> replaced(Vote vote, UUID personId) {
         return (connection, last) ->
-                Sql.of(REPLACED)
-                        .with(vote.box().proposalId(), personId)
+                Sql.of(REPLACED, vote.box().proposalId(), personId)
                         .with(last == null ? 0 : last.revision(), vote.ballot().revision())
                         .list(connection, row -> ballot(row, vote.box()));
     }

@@ -111,7 +111,7 @@ class VoterBallotReads {
      */
     Optional<Participation> participation(UUID voterId, UUID spaceId) {
         record Vote(boolean isListed, boolean hasBallot) {}
-        Sql select = Sql.of(LAST_VOTES).with(voterId, voterId, spaceId);
+        Sql select = Sql.of(LAST_VOTES, voterId, voterId, spaceId);
         List<Vote> last =
                 reads.read(c ->
                         select.list(
@@ -131,8 +131,7 @@ class VoterBallotReads {
         Position after = from;
         for (int size = count; ; size = REFILL) {
             List<BallotWithVote> rows =
-                    Sql.of(CAST)
-                            .with(voterId, spaceId, after.firstCastAt(), after.firstCastAt())
+                    Sql.of(CAST, voterId, spaceId, after.firstCastAt(), after.firstCastAt())
                             .with(after.proposalId(), size)
                             .list(connection, VoterBallotReads::cast);
             rows.stream()

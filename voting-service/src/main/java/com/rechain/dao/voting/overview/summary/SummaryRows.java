@@ -42,7 +42,7 @@ final class SummaryRows {
     /** Filters the ids to the votes in which the voter has a ballot. */
     static List<UUID> voted(Connection connection, UUID voterId, List<UUID> ids)
             throws SQLException {
-        return among(Sql.of(VOTED).with(voterId), ids).ids(connection);
+        return among(Sql.of(VOTED, voterId), ids).ids(connection);
     }
 
     /** The certified documents by proposal. */
@@ -57,7 +57,7 @@ final class SummaryRows {
     }
 
     private static Sql among(Sql select, List<UUID> ids) {
-        return select.add(Sql.marks(ids.size()), ids.toArray());
+        return select.inList(ids);
     }
 
     private static ListedVote vote(ResultSet row) throws SQLException {

@@ -48,10 +48,7 @@ public class MissingVoterReads {
     /** Filters {@code people} to the missing voters. */
     List<UUID> among(UUID proposalId, boolean withRepresented, List<UUID> people) {
         return ids(
-                missing(proposalId, withRepresented)
-                        .add(
-                                " AND entry.voter_id IN " + Sql.marks(people.size()),
-                                people.toArray()));
+                missing(proposalId, withRepresented).add(" AND entry.voter_id IN ").inList(people));
     }
 
     /**
@@ -75,7 +72,7 @@ public class MissingVoterReads {
     }
 
     private static Sql missing(UUID proposalId, boolean withRepresented) {
-        Sql missing = Sql.of(MISSING).with(proposalId);
+        Sql missing = Sql.of(MISSING, proposalId);
         return withRepresented ? missing : missing.add(NOT_REPRESENTED, proposalId);
     }
 

@@ -29,8 +29,8 @@ class VoterReads {
     RecipientPage page(UUID proposalId, @Nullable UUID after, int limit) {
         UUID from = after == null ? Ids.BEFORE_ALL : after;
         return RecipientPage.of(
-                reads.read(connection ->
-                        Sql.of(VOTERS).with(proposalId, from, limit + 1).ids(connection)),
+                reads.read(
+                        connection -> Sql.of(VOTERS, proposalId, from, limit + 1).ids(connection)),
                 boxes.find(proposalId)
                         .map(box -> invitees.unclaimed(box, from, limit + 1))
                         .orElse(List.of()),

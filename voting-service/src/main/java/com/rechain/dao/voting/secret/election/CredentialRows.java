@@ -37,18 +37,17 @@ public final class CredentialRows {
     }
 
     public static int clear(Connection connection, UUID proposalId, int limit) throws SQLException {
-        return Sql.of(CLEAR).with(proposalId, limit).update(connection);
+        return Sql.of(CLEAR, proposalId, limit).update(connection);
     }
 
     public static Optional<String> find(Connection connection, UUID proposalId, UUID voterId)
             throws SQLException {
-        return Sql.of(FIND).with(proposalId, voterId).first(connection, row -> row.getString(1));
+        return Sql.of(FIND, proposalId, voterId).first(connection, row -> row.getString(1));
     }
 
     public static List<VoterCredential> page(
             Connection connection, UUID proposalId, UUID after, int limit) throws SQLException {
-        return Sql.of(PAGE)
-                .with(proposalId, after, limit)
+        return Sql.of(PAGE, proposalId, after, limit)
                 .list(connection, row -> new VoterCredential(Columns.id(row, 1), row.getString(2)));
     }
 }

@@ -39,14 +39,13 @@ public final class SecretBallotRows {
 
     /** The statement that stores a voter's ballot, replacing any earlier one. */
     public static Sql putting(UUID proposalId, UUID voterId, String ballot) {
-        return Sql.of(PUT).with(proposalId, voterId, ballot);
+        return Sql.of(PUT, proposalId, voterId, ballot);
     }
 
     public static BallotHistory seen(
             Connection connection, UUID proposalId, UUID voterId, String choice)
             throws SQLException {
-        return Sql.of(HISTORY)
-                .with(choice, proposalId, voterId)
+        return Sql.of(HISTORY, choice, proposalId, voterId)
                 .first(
                         connection,
                         row -> {
@@ -67,8 +66,7 @@ public final class SecretBallotRows {
      */
     static List<WeightedEncryptedBallot> counted(
             Connection connection, UUID proposalId, UUID after, int length) throws SQLException {
-        return Sql.of(COUNTED)
-                .with(length, proposalId, after, PAGE)
+        return Sql.of(COUNTED, length, proposalId, after, PAGE)
                 .list(
                         connection,
                         row ->

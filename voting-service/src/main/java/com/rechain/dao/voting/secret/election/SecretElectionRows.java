@@ -68,8 +68,7 @@ public final class SecretElectionRows {
 
     public static Optional<SecretElection> find(Connection connection, UUID proposalId)
             throws SQLException {
-        return Sql.of(FIND)
-                .with(proposalId)
+        return Sql.of(FIND, proposalId)
                 .first(
                         connection,
                         row ->
@@ -86,34 +85,34 @@ public final class SecretElectionRows {
     /** The encrypted keys; empty before the vote opens, and after its result or cancellation. */
     public static Optional<byte[]> sealedKeys(Connection connection, UUID proposalId)
             throws SQLException {
-        return Sql.of(KEYS).with(proposalId).first(connection, row -> row.getBytes(1));
+        return Sql.of(KEYS, proposalId).first(connection, row -> row.getBytes(1));
     }
 
     public static List<UUID> due(Connection connection, Instant now) throws SQLException {
-        return Sql.of(DUE).with(now).ids(connection);
+        return Sql.of(DUE, now).ids(connection);
     }
 
     /** A query that returns a row if {@link #due} would return a vote. */
     public static List<Sql> anyDue(Instant now) {
-        return List.of(Sql.of(ANY_DUE).with(now));
+        return List.of(Sql.of(ANY_DUE, now));
     }
 
     /** Delays closing until {@code until}, for timely ballots that still await their check. */
     public static int delayClosing(Connection connection, UUID proposalId, Instant until)
             throws SQLException {
-        return Sql.of(CHECKING).with(until, proposalId).update(connection);
+        return Sql.of(CHECKING, until, proposalId).update(connection);
     }
 
     /** Whether an instance still checks ballots of this vote. */
     public static boolean isChecking(Connection connection, UUID proposalId, Instant now)
             throws SQLException {
-        return Sql.of(IS_CHECKING).with(proposalId, now).first(connection, _ -> true).isPresent();
+        return Sql.of(IS_CHECKING, proposalId, now).exists(connection);
     }
 
     /** Claims a due vote until {@code until}; returns false if another instance came first. */
     public static boolean claim(Connection connection, UUID proposalId, Instant now, Instant until)
             throws SQLException {
-        return Sql.of(CLAIM).with(until, proposalId, now).update(connection) == 1;
+        return Sql.of(CLAIM, until, proposalId, now).update(connection) == 1;
     }
 
     /**
@@ -121,25 +120,25 @@ public final class SecretElectionRows {
      */
     public static int release(Connection connection, UUID proposalId, Instant until, Instant next)
             throws SQLException {
-        return Sql.of(RELEASE).with(next, proposalId, until).update(connection);
+        return Sql.of(RELEASE, next, proposalId, until).update(connection);
     }
 
     /** Makes the vote's next step due now; returns 0 if the vote is already finished. */
     public static int makeDue(Connection connection, UUID proposalId, Instant now)
             throws SQLException {
-        return Sql.of(WAKE).with(now, proposalId).update(connection);
+        return Sql.of(WAKE, now, proposalId).update(connection);
     }
 
     /** Extends the trustees' deadline by the days that the vote waited for its paper sheet. */
     public static void extendDeadline(Connection connection, UUID proposalId, long days)
             throws SQLException {
-        Sql.of(PROLONG).with(days, proposalId).update(connection);
+        Sql.of(PROLONG, days, proposalId).update(connection);
     }
 
     /** Stores the encrypted totals; returns false if they are already stored. */
     public static boolean storeTally(Connection connection, UUID proposalId, String tally)
             throws SQLException {
-        return Sql.of(TALLY).with(tally, proposalId).update(connection) == 1;
+        return Sql.of(TALLY, tally, proposalId).update(connection) == 1;
     }
 
     /**
@@ -156,20 +155,19 @@ public final class SecretElectionRows {
                         : totals.stream()
                                 .map(BigInteger::toString)
                                 .collect(Collectors.joining(","));
-        return Sql.of(END).with(text, proposalId).update(connection);
+        return Sql.of(END, text, proposalId).update(connection);
     }
 
     /** Stores a partial decryption, unless this owner already has one. */
     public static int addDecryption(Connection connection, UUID proposalId, int owner, String text)
             throws SQLException {
-        return Sql.of(ADD_DECRYPTION).with(proposalId, owner, text).update(connection);
+        return Sql.of(ADD_DECRYPTION, proposalId, owner, text).update(connection);
     }
 
     public static SortedMap<Integer, String> decryptions(Connection connection, UUID proposalId)
             throws SQLException {
         SortedMap<Integer, String> all = new TreeMap<>();
-        Sql.of(DECRYPTIONS)
-                .with(proposalId)
+        Sql.of(DECRYPTIONS, proposalId)
                 .forEach(connection, row -> all.put(row.getInt(1), row.getString(2)));
         return all;
     }

@@ -60,8 +60,7 @@ public final class TrusteeRows {
                         group.namedAt())
                 .update(connection);
         for (TrusteeGroup.Trustee trustee : group.trustees()) {
-            Sql.of(ADD)
-                    .with(group.spaceId(), group.id(), trustee.seat(), trustee.userId())
+            Sql.of(ADD, group.spaceId(), group.id(), trustee.seat(), trustee.userId())
                     .update(connection);
         }
     }
@@ -83,26 +82,25 @@ public final class TrusteeRows {
     static boolean markReminded(
             Connection connection, TrusteeGroup group, int seat, Instant now, Instant since)
             throws SQLException {
-        return Sql.of(REMIND).with(now, group.spaceId(), group.id(), seat, since).update(connection)
+        return Sql.of(REMIND, now, group.spaceId(), group.id(), seat, since).update(connection)
                 == 1;
     }
 
     static int setState(Connection connection, UUID spaceId, UUID id, TrusteeGroup.State to)
             throws SQLException {
-        return Sql.of(SET_STATE).with(to, spaceId, id).update(connection);
+        return Sql.of(SET_STATE, to, spaceId, id).update(connection);
     }
 
     static void retire(Connection connection, UUID spaceId, TrusteeGroup.State state)
             throws SQLException {
-        Sql.of(RETIRE).with(spaceId, state).update(connection);
+        Sql.of(RETIRE, spaceId, state).update(connection);
     }
 
     private static Optional<TrusteeGroup> read(
             Connection connection, UUID spaceId, String condition, Object value)
             throws SQLException {
         Optional<TrusteeGroup> found =
-                Sql.of(GROUP + condition)
-                        .with(spaceId, value)
+                Sql.of(GROUP + condition, spaceId, value)
                         .first(
                                 connection,
                                 row ->
@@ -126,8 +124,7 @@ public final class TrusteeRows {
                         group.threshold(),
                         group.namedBy(),
                         group.namedAt(),
-                        Sql.of(MEMBERS)
-                                .with(spaceId, group.id())
+                        Sql.of(MEMBERS, spaceId, group.id())
                                 .list(connection, TrusteeRows::trustee)));
     }
 

@@ -111,7 +111,7 @@ public class TokenHolderLookup {
     private record Delegate(String address, @Nullable DelegateBallot ballot) {}
 
     private Optional<Delegate> delegate(Box box, Voter holder, boolean showsBallot) {
-        Sql select = Sql.of(DELEGATE).with(box.proposalId(), holder.voterId());
+        Sql select = Sql.of(DELEGATE, box.proposalId(), holder.voterId());
         return reads.read(connection ->
                 select.first(
                         connection,

@@ -155,11 +155,10 @@ class TamperingIT {
     void entriesInAnotherOrder() throws IOException {
         archives.close(proposal, ada);
         List<Long> positions =
-                primary.call(connection ->
-                        Sql.of(
-                                        "SELECT position FROM log_entry WHERE lane = 0 AND proposal_id = ? ORDER BY position")
-                                .with(proposal.id())
-                                .list(connection, row -> row.getLong(1)));
+                Sql.of(
+                                "SELECT position FROM log_entry WHERE lane = 0 AND proposal_id = ? ORDER BY position")
+                        .with(proposal.id())
+                        .list(primary, row -> row.getLong(1));
         String move =
                 "UPDATE log_entry SET position = %d WHERE lane = 0 AND $VOTE AND position = %d";
         String swap =

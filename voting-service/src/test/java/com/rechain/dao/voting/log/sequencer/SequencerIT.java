@@ -143,11 +143,9 @@ class SequencerIT {
             Sql.of("UPDATE log_head SET size = ?, subtrees = ?, checkpoint = ? WHERE lane = 0")
                     .with(size, before.tree().state(), before.signed().note().toString())
                     .update(connection);
-            Sql.of("DELETE FROM log_node WHERE lane = 0 AND position >= ? >> (8 * level)")
-                    .with(size)
+            Sql.of("DELETE FROM log_node WHERE lane = 0 AND position >= ? >> (8 * level)", size)
                     .update(connection);
-            return Sql.of("DELETE FROM log_entry WHERE lane = 0 AND position >= ?")
-                    .with(size)
+            return Sql.of("DELETE FROM log_entry WHERE lane = 0 AND position >= ?", size)
                     .update(connection);
         });
         PublicLog.grow(primary, 2);
@@ -201,6 +199,6 @@ class SequencerIT {
     }
 
     private void update(String sql, Object... values) {
-        primary.call(connection -> Sql.of(sql).with(values).update(connection));
+        Sql.of(sql, values).update(primary);
     }
 }

@@ -113,9 +113,7 @@ class RehearsalDeletionIT {
     private long rows(String table, String column, UUID id) {
         String lane = table.equals("log_entry") ? " AND lane = 0" : "";
         Sql count =
-                Sql.of("SELECT COUNT(*) FROM " + table + " WHERE " + column + " = ?" + lane)
-                        .with(id);
-        return primary.call(connection -> count.first(connection, row -> row.getLong(1)))
-                .orElseThrow();
+                Sql.of("SELECT COUNT(*) FROM " + table + " WHERE " + column + " = ?" + lane, id);
+        return count.first(primary, row -> row.getLong(1)).orElseThrow();
     }
 }

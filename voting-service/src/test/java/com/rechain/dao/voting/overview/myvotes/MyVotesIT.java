@@ -144,8 +144,7 @@ class MyVotesIT {
                                     .update(connection);
                         }
                         for (int i = 0; i < 25; i++) {
-                            Sql.of(OTHER_BALLOT)
-                                    .with(Ids.next(), voter.userId(), mine.startsAt())
+                            Sql.of(OTHER_BALLOT, Ids.next(), voter.userId(), mine.startsAt())
                                     .update(connection);
                         }
                         long before = rowsRead(connection);
@@ -289,10 +288,9 @@ class MyVotesIT {
         primary.call(connection -> {
             for (UUID id : others) {
                 Instant end = sooner.endsAt().minusSeconds(1);
-                Sql.of(OTHER_VOTE)
-                        .with(id, space.id(), later.startsAt(), end, later.startsAt())
+                Sql.of(OTHER_VOTE, id, space.id(), later.startsAt(), end, later.startsAt())
                         .update(connection);
-                Sql.of(OTHER_ELECTORATE).with(id, space.id(), end, end).update(connection);
+                Sql.of(OTHER_ELECTORATE, id, space.id(), end, end).update(connection);
             }
             return null;
         });

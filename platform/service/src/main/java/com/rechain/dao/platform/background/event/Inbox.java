@@ -30,8 +30,7 @@ public class Inbox {
     @Transactional(Transactional.TxType.MANDATORY)
     public boolean markSeenIfNew(String consumer, Event event) {
         try (Connection connection = primary.getConnection()) {
-            Sql insert =
-                    Sql.of(INSERT).with(event.aggregateId(), consumer, event.id(), clock.instant());
+            Sql insert = Sql.of(INSERT, event.aggregateId(), consumer, event.id(), clock.instant());
             return insert.update(connection) == 1;
         } catch (SQLException e) {
             throw new IllegalStateException("Failed to write to the inbox", e);

@@ -96,8 +96,7 @@ public class DueWork {
         });
         Sql probe = Sql.of("SELECT ").add(Sql.joined(columns, ", "));
         try {
-            return primary.call(connection -> probe.first(connection, row -> idleTasks(row, names)))
-                    .orElseThrow();
+            return probe.first(primary, row -> idleTasks(row, names)).orElseThrow();
         } catch (IllegalStateException e) {
             // Treat all tasks as due. Each then fails and logs its own error.
             LOG.debugf("Failed to look for due work: %s", e.getCause());

@@ -84,8 +84,7 @@ public class ScheduledWork {
 
     private boolean hasTables() {
         try {
-            return primary.call(
-                    connection -> Sql.of(READ).first(connection, _ -> true).isPresent());
+            return Sql.of(READ).exists(primary);
         } catch (RuntimeException e) {
             LOG.debugf("Scheduled work waits for the tables: %s", e.getMessage());
             return false;

@@ -23,9 +23,6 @@ public record FileUseView(List<String> used) {
         if (keys.isEmpty()) {
             return new FileUseView(List.of());
         }
-        return new FileUseView(
-                Sql.of(USED + Sql.marks(keys.size()))
-                        .with(keys.toArray())
-                        .list(connection, row -> row.getString(1)));
+        return new FileUseView(Sql.of(USED).inList(keys).list(connection, row -> row.getString(1)));
     }
 }

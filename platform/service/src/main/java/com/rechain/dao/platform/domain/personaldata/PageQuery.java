@@ -28,8 +28,7 @@ public interface PageQuery<T> {
     static <T> PageQuery<T> byId(
             String sql, UUID ownerId, Function<T, UUID> id, SqlFunction<ResultSet, T> reader) {
         return (connection, last) ->
-                Sql.of(sql)
-                        .with(ownerId, last == null ? Ids.BEFORE_ALL : id.apply(last))
+                Sql.of(sql, ownerId, last == null ? Ids.BEFORE_ALL : id.apply(last))
                         .list(connection, reader);
     }
 }

@@ -35,8 +35,7 @@ public final class IdempotencyRows {
      */
     public static boolean claim(Connection connection, IdempotentRequest request, Instant now)
             throws SQLException {
-        return Sql.of(CLAIM)
-                        .with(request.scopeId(), request.callerId(), request.key())
+        return Sql.of(CLAIM, request.scopeId(), request.callerId(), request.key())
                         .with(request.hash(), now)
                         .update(connection)
                 == 1;
@@ -44,8 +43,7 @@ public final class IdempotencyRows {
 
     public static Optional<StoredResponse> find(Connection connection, IdempotentRequest request)
             throws SQLException {
-        return Sql.of(FIND)
-                .with(request.scopeId(), request.callerId(), request.key())
+        return Sql.of(FIND, request.scopeId(), request.callerId(), request.key())
                 .first(
                         connection,
                         row ->
@@ -60,8 +58,7 @@ public final class IdempotencyRows {
     public static void complete(
             Connection connection, IdempotentRequest request, StoredResponse answer)
             throws SQLException {
-        Sql.of(COMPLETE)
-                .with(answer.status(), answer.location(), answer.body())
+        Sql.of(COMPLETE, answer.status(), answer.location(), answer.body())
                 .with(request.scopeId(), request.callerId(), request.key())
                 .update(connection);
     }

@@ -22,6 +22,8 @@ import org.jspecify.annotations.Nullable;
  * A statement with its parameters, for reads and writes that need no entity. Parameters can be ids,
  * instants, whole numbers of any size, enums, null, and everything that the driver knows.
  *
+ * <p>A statement runs on a connection, or on the {@link Primary} as {@link Primary#call} describes.
+ *
  * <p>For statements that run many thousand times a second, prepare them once per batch and use
  * {@link Columns}.
  */
@@ -37,6 +39,11 @@ public final class Sql {
     /** The statement {@code text}, or its beginning. */
     public static Sql of(String text) {
         return new Sql(text);
+    }
+
+    /** The statement {@code text}, or its beginning, with the values for its question marks. */
+    public static Sql of(String text, @Nullable Object... values) {
+        return new Sql(text).with(values);
     }
 
     /** Adds the values for the next question marks. */
@@ -65,12 +72,25 @@ public final class Sql {
         return add(condition, values);
     }
 
+    /** Adds the list that follows {@code IN}. {@code values} must not be empty. */
+    public Sql inList(Collection<?> values) {
+        return inList(values.toArray());
+    }
+
+    public Sql inList(Object[] values) {
+        return add(marks(values.length), values);
+    }
+
     /** All rows, in the order of the database. */
     public <T> List<T> list(Connection connection, SqlFunction<ResultSet, T> mapper)
             throws SQLException {
         try (PreparedStatement statement = prepare(connection)) {
             return read(statement.executeQuery(), mapper);
         }
+    }
+
+    public <T> List<T> list(Primary primary, SqlFunction<ResultSet, T> mapper) {
+        return primary.call(connection -> list(connection, mapper));
     }
 
     private static <T> List<T> read(ResultSet result, SqlFunction<ResultSet, T> mapper)
@@ -87,6 +107,10 @@ public final class Sql {
     /** The ids in the first column of all rows. */
     public List<UUID> ids(Connection connection) throws SQLException {
         return list(connection, row -> Columns.id(row, 1));
+    }
+
+    public List<UUID> ids(Primary primary) {
+        return primary.call(connection -> ids(connection));
     }
 
     /** Takes the rows of {@link #forEach}. */
@@ -112,11 +136,28 @@ public final class Sql {
         }
     }
 
+    public <T> Optional<T> first(Primary primary, SqlFunction<ResultSet, T> mapper) {
+        return primary.call(connection -> first(connection, mapper));
+    }
+
+    /** Whether the query finds a row. */
+    public boolean exists(Connection connection) throws SQLException {
+        return first(connection, _ -> true).isPresent();
+    }
+
+    public boolean exists(Primary primary) {
+        return primary.call(connection -> exists(connection));
+    }
+
     /** Runs an INSERT, UPDATE or DELETE. Returns the number of affected rows. */
     public int update(Connection connection) throws SQLException {
         try (PreparedStatement statement = prepare(connection)) {
             return statement.executeUpdate();
         }
+    }
+
+    public int update(Primary primary) {
+        return primary.call(connection -> update(connection));
     }
 
     /**

@@ -29,6 +29,6 @@ class DueWorkIT {
     }
 
     private static Sql heartbeat(int id) {
-        return Sql.of("SELECT 1 FROM heartbeat WHERE id = ?").with(id);
+        return Sql.of("SELECT 1 FROM heartbeat WHERE id = ?", id);
     }
 }

@@ -34,10 +34,7 @@ class PrimaryIT {
         Instant at = Instant.parse("2026-12-24T17:00:00.123456Z");
         BigInteger weight = BigInteger.TEN.pow(64);
 
-        Row byName =
-                primary.call(connection ->
-                                Sql.of(VALUES).with(id, at, weight).first(connection, Row::byName))
-                        .orElseThrow();
+        Row byName = Sql.of(VALUES, id, at, weight).first(primary, Row::byName).orElseThrow();
         Row byIndex =
                 primary.call(connection -> {
                     try (PreparedStatement select = connection.prepareStatement(VALUES)) {
@@ -74,15 +71,13 @@ class PrimaryIT {
     @Test
     void missingValuesAreNull() {
         List<Boolean> found =
-                primary.call(connection ->
-                        Sql.of("SELECT NULL AS id, NULL AS at, NULL AS count")
-                                .list(
-                                        connection,
-                                        row ->
-                                                Columns.idOrNull(row, "id") == null
-                                                        && Columns.instantOrNull(row, "at") == null
-                                                        && Columns.integerOrNull(row, "count")
-                                                                == null));
+                Sql.of("SELECT NULL AS id, NULL AS at, NULL AS count")
+                        .list(
+                                primary,
+                                row ->
+                                        Columns.idOrNull(row, "id") == null
+                                                && Columns.instantOrNull(row, "at") == null
+                                                && Columns.integerOrNull(row, "count") == null);
 
         assertThat(found).containsExactly(true);
     }
@@ -93,19 +88,20 @@ class PrimaryIT {
 
         assertThatThrownBy(() ->
                         primary.transact(connection -> {
-                            Sql.of(ADD).with(id, "first").update(connection);
-                            return Sql.of(ADD).with(id, "second").update(connection);
+                            Sql.of(ADD, id, "first").update(connection);
+                            return Sql.of(ADD, id, "second").update(connection);
                         }))
                 .satisfies(e -> assertThat(UniqueKey.violatedBy(e)).contains("PRIMARY"));
 
         assertThat(title(id)).isEmpty();
-        primary.transact(connection -> Sql.of(ADD).with(id, "third").update(connection));
+        assertThat(Sql.of(TITLE, id).exists(primary)).isFalse();
+        primary.transact(connection -> Sql.of(ADD, id, "third").update(connection));
         assertThat(title(id)).containsExactly("third");
+        assertThat(Sql.of(TITLE, id).exists(primary)).isTrue();
     }
 
     private List<String> title(UUID id) {
-        return primary.call(connection ->
-                Sql.of(TITLE).with(id).list(connection, row -> row.getString("title")));
+        return Sql.of(TITLE, id).list(primary, row -> row.getString("title"));
     }
 
     private record Row(UUID id, Instant at, BigInteger weight) {

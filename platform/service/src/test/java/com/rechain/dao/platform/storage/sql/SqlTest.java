@@ -64,6 +64,19 @@ class SqlTest {
     }
 
     @Test
+    void valuesOfAListFollowThoseOfTheText() throws SQLException {
+        Sql.of("DELETE FROM t WHERE a = ? AND b IN ", 1)
+                .inList(List.of(2, 3))
+                .add(" AND c IN ")
+                .inList(new String[] {"x"})
+                .update(connection());
+
+        assertThat(sent)
+                .containsExactly(
+                        "DELETE FROM t WHERE a = ? AND b IN (?, ?) AND c IN (?)", 1, 2, 3, "x");
+    }
+
+    @Test
     void listsHaveAsManyMarksAsValues() {
         assertThat(Sql.marks(1)).isEqualTo("(?)");
         assertThat(Sql.marks(3)).isEqualTo("(?, ?, ?)");

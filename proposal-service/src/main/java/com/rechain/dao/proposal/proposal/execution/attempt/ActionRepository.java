@@ -74,7 +74,7 @@ public class ActionRepository {
     /** Adds {@code count} pending actions to the proposal. */
     public void add(UUID proposalId, int count) {
         for (int position = 1; position <= count; position++) {
-            update(ADD, proposalId, position, Ids.next());
+            Sql.of(ADD, proposalId, position, Ids.next()).update(primary);
         }
     }
 
@@ -98,8 +98,8 @@ public class ActionRepository {
     public int begin(UUID proposalId, int position, Instant now) {
         int attempt =
                 query(NEXT_ATTEMPT, row -> row.getInt("next"), proposalId, position).getFirst();
-        update(INCREMENT_TRIES, proposalId, position);
-        update(BEGIN, proposalId, position, attempt, now);
+        Sql.of(INCREMENT_TRIES, proposalId, position).update(primary);
+        Sql.of(BEGIN, proposalId, position, attempt, now).update(primary);
         return attempt;
     }
 
@@ -110,30 +110,31 @@ public class ActionRepository {
                     case ActionResult.Unsure _ -> "UNSURE";
                     case ActionResult.Refused _ -> "REFUSED";
                 };
-        update(
-                END,
-                now,
-                name,
-                result.detail(),
-                leased.proposalId(),
-                leased.position(),
-                leased.attempt());
+        Sql.of(
+                        END,
+                        now,
+                        name,
+                        result.detail(),
+                        leased.proposalId(),
+                        leased.position(),
+                        leased.attempt())
+                .update(primary);
     }
 
     /** Marks an action as done. The admin and the note are null unless it is manual. */
     public void markDone(
             UUID proposalId, int position, @Nullable UUID by, @Nullable String note, Instant now) {
-        update(DONE, now, by, note, proposalId, position);
+        Sql.of(DONE, now, by, note, proposalId, position).update(primary);
     }
 
     /** Marks an action as failed, so that it waits until an admin retries it. */
     public void markFailed(UUID proposalId, int position) {
-        update(FAIL, proposalId, position);
+        Sql.of(FAIL, proposalId, position).update(primary);
     }
 
     /** Resets all unfinished actions to pending. */
     public void retry(UUID proposalId) {
-        update(RETRY, proposalId);
+        Sql.of(RETRY, proposalId).update(primary);
     }
 
     private static ActionRow action(ResultSet row) throws SQLException {
@@ -159,10 +160,6 @@ public class ActionRepository {
 
     private <T> List<T> query(
             String sql, SqlFunction<ResultSet, T> form, @Nullable Object... parameters) {
-        return primary.call(connection -> Sql.of(sql).with(parameters).list(connection, form));
-    }
-
-    private void update(String sql, @Nullable Object... parameters) {
-        primary.call(Sql.of(sql).with(parameters)::update);
+        return Sql.of(sql, parameters).list(primary, form);
     }
 }

@@ -28,7 +28,7 @@ public class SignatureReads {
     /** The signatures of a proposal, oldest first. */
     List<SignatureView> list(UUID proposalId) {
         return reads.read(
-                connection -> Sql.of(READ).with(proposalId).list(connection, SignatureReads::view));
+                connection -> Sql.of(READ, proposalId).list(connection, SignatureReads::view));
     }
 
     private static SignatureView view(ResultSet row) throws SQLException {

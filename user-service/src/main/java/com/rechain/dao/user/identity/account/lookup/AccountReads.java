@@ -28,7 +28,7 @@ public class AccountReads {
      */
     public Optional<AccountView> findOwn(UUID id) {
         SqlFunction<Connection, Optional<AccountView>> find =
-                c -> Sql.of(BY_ID).with(id).first(c, AccountReads::view);
+                c -> Sql.of(BY_ID, id).first(c, AccountReads::view);
         return reads.read(find)
                 .or(() -> reads.read(ReplicaReads.NEWEST, find).value())
                 .filter(account -> account.status() != AccountStatus.DELETED);
@@ -36,12 +36,12 @@ public class AccountReads {
 
     /** The public profile. A closed account has a placeholder name and handle. */
     public Optional<PublicAccountView> findPublic(UUID id) {
-        return reads.read(c -> Sql.of(BY_ID).with(id).first(c, AccountReads::publicView));
+        return reads.read(c -> Sql.of(BY_ID, id).first(c, AccountReads::publicView));
     }
 
     /** The public text in which an active user presents themselves as a delegate. */
     public Optional<String> statement(UUID id) {
-        return reads.read(c -> Sql.of(BY_ID).with(id).first(c, AccountReads::view))
+        return reads.read(c -> Sql.of(BY_ID, id).first(c, AccountReads::view))
                 .filter(account -> account.status() == AccountStatus.ACTIVE)
                 .map(AccountView::statement);
     }

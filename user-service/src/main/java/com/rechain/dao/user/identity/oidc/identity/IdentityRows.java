@@ -34,64 +34,46 @@ class IdentityRows {
      * @param original whether the account is created with it
      */
     boolean insert(UUID accountId, IdentityView identity, String subject, boolean original) {
-        return primary.call(c ->
-                Sql.of(INSERT)
-                        .with(identity.id(), accountId, identity.issuer(), subject)
+        return Sql.of(INSERT, identity.id(), accountId, identity.issuer(), subject)
                         .with(identity.label(), original)
                         .with(identity.createdAt(), identity.lastUsedAt())
-                        .update(c))
+                        .update(primary)
                 == 1;
     }
 
     Optional<OwnedIdentity> find(ProviderClaims claims) {
-        return primary.call(c ->
-                Sql.of("SELECT * FROM linked_identity WHERE issuer = ? AND subject = ?")
-                        .with(claims.issuer(), claims.subject())
-                        .first(
-                                c,
-                                row ->
-                                        new OwnedIdentity(
-                                                Columns.id(row, "account_id"), view(row))));
+        return Sql.of("SELECT * FROM linked_identity WHERE issuer = ? AND subject = ?")
+                .with(claims.issuer(), claims.subject())
+                .first(primary, row -> new OwnedIdentity(Columns.id(row, "account_id"), view(row)));
     }
 
     List<IdentityView> list(UUID accountId) {
-        return primary.call(c ->
-                Sql.of("SELECT * FROM linked_identity WHERE account_id = ? ORDER BY id DESC")
-                        .with(accountId)
-                        .list(c, IdentityRows::view));
+        return Sql.of("SELECT * FROM linked_identity WHERE account_id = ? ORDER BY id DESC")
+                .with(accountId)
+                .list(primary, IdentityRows::view);
     }
 
     void markUsed(UUID id, Instant now) {
-        primary.call(c ->
-                Sql.of("UPDATE linked_identity SET last_used_at = ? WHERE id = ?")
-                        .with(now, id)
-                        .update(c));
+        Sql.of("UPDATE linked_identity SET last_used_at = ? WHERE id = ?", now, id).update(primary);
     }
 
     void delete(UUID id) {
-        primary.call(c -> Sql.of("DELETE FROM linked_identity WHERE id = ?").with(id).update(c));
+        Sql.of("DELETE FROM linked_identity WHERE id = ?", id).update(primary);
     }
 
     void transfer(UUID from, UUID to) {
-        primary.call(
-                Sql.of("UPDATE linked_identity SET account_id = ? WHERE account_id = ?")
-                                .with(to, from)
-                        ::update);
+        Sql.of("UPDATE linked_identity SET account_id = ? WHERE account_id = ?", to, from)
+                .update(primary);
     }
 
     void deleteAll(UUID accountId) {
-        primary.call(c ->
-                Sql.of("DELETE FROM linked_identity WHERE account_id = ?")
-                        .with(accountId)
-                        .update(c));
+        Sql.of("DELETE FROM linked_identity WHERE account_id = ?", accountId).update(primary);
     }
 
     /** Deletes the account's identities, except the one it was created with. */
     void deleteAdded(UUID accountId) {
-        primary.call(c ->
-                Sql.of("DELETE FROM linked_identity WHERE account_id = ? AND original = FALSE")
-                        .with(accountId)
-                        .update(c));
+        Sql.of("DELETE FROM linked_identity WHERE account_id = ? AND original = FALSE", accountId)
+                .update(primary);
     }
 
     private static IdentityView view(ResultSet row) throws SQLException {

@@ -22,6 +22,6 @@ class UsedSignInAttempts {
     /** Marks an attempt as used; returns false if it was used before. */
     boolean use(SignInAttempt attempt) {
         byte[] hash = Sha256.of(attempt.state().getBytes(StandardCharsets.US_ASCII));
-        return primary.call(c -> Sql.of(USE).with(hash, attempt.expiresAt()).update(c)) == 1;
+        return Sql.of(USE, hash, attempt.expiresAt()).update(primary) == 1;
     }
 }

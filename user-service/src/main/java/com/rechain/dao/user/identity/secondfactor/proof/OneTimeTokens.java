@@ -73,11 +73,7 @@ public class OneTimeTokens {
     }
 
     private boolean isUsed(byte[] token) {
-        return primary.call(c ->
-                Sql.of("SELECT 1 FROM used_token WHERE id = ?")
-                        .with(id(token))
-                        .first(c, _ -> true)
-                        .isPresent());
+        return Sql.of("SELECT 1 FROM used_token WHERE id = ?", id(token)).exists(primary);
     }
 
     /**
@@ -86,10 +82,9 @@ public class OneTimeTokens {
      */
     @Transactional(TxType.MANDATORY)
     public boolean use(byte[] token) {
-        return primary.call(c ->
-                Sql.of("INSERT IGNORE INTO used_token (id, expires_at) VALUES (?, ?)")
+        return Sql.of("INSERT IGNORE INTO used_token (id, expires_at) VALUES (?, ?)")
                         .with(id(token), expiry(token))
-                        .update(c))
+                        .update(primary)
                 == 1;
     }
 

@@ -34,49 +34,45 @@ class TotpRows {
     }
 
     void insertUnconfirmed(UUID accountId, byte[] secret, Instant now) {
-        primary.call(c -> Sql.of(INSERT).with(accountId, secret, now).update(c));
+        Sql.of(INSERT, accountId, secret, now).update(primary);
     }
 
     Optional<StoredTotp> find(UUID accountId, boolean confirmed) {
-        return primary.call(c ->
-                Sql.of("SELECT * FROM totp WHERE account_id = ? AND confirmed = ?")
-                        .with(accountId, confirmed)
-                        .first(
-                                c,
-                                row ->
-                                        new StoredTotp(
-                                                row.getBytes("secret"),
-                                                row.getLong("last_step"),
-                                                row.getInt("failures"),
-                                                Columns.instant(row, "created_at"))));
+        return Sql.of("SELECT * FROM totp WHERE account_id = ? AND confirmed = ?")
+                .with(accountId, confirmed)
+                .first(
+                        primary,
+                        row ->
+                                new StoredTotp(
+                                        row.getBytes("secret"),
+                                        row.getLong("last_step"),
+                                        row.getInt("failures"),
+                                        Columns.instant(row, "created_at")));
     }
 
     boolean delete(UUID accountId, boolean confirmed) {
-        return primary.call(c ->
-                Sql.of("DELETE FROM totp WHERE account_id = ? AND confirmed = ?")
+        return Sql.of("DELETE FROM totp WHERE account_id = ? AND confirmed = ?")
                         .with(accountId, confirmed)
-                        .update(c))
+                        .update(primary)
                 == 1;
     }
 
     void confirm(UUID accountId, long step, Instant now) {
-        primary.call(c -> Sql.of(CONFIRM).with(step, now, accountId).update(c));
+        Sql.of(CONFIRM, step, now, accountId).update(primary);
     }
 
     /** Counts a failure; returns false if there is no app or the limit is reached. */
     boolean countFailure(UUID accountId, int maxFailures) {
-        return primary.call(c -> Sql.of(COUNT_FAILURE).with(accountId, maxFailures).update(c)) == 1;
+        return Sql.of(COUNT_FAILURE, accountId, maxFailures).update(primary) == 1;
     }
 
     void resetFailures(UUID accountId) {
-        primary.call(c ->
-                Sql.of("UPDATE totp SET failures = 0 WHERE account_id = ? AND confirmed = TRUE")
-                        .with(accountId)
-                        .update(c));
+        Sql.of("UPDATE totp SET failures = 0 WHERE account_id = ? AND confirmed = TRUE", accountId)
+                .update(primary);
     }
 
     /** Marks {@code step} as used; returns false if it or a later step already was. */
     boolean use(UUID accountId, long step) {
-        return primary.call(c -> Sql.of(USE).with(step, accountId, step).update(c)) == 1;
+        return Sql.of(USE, step, accountId, step).update(primary) == 1;
     }
 }

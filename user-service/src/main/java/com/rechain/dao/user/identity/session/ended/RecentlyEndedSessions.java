@@ -129,21 +129,16 @@ public class RecentlyEndedSessions implements EndedSessionsSource {
         Instant now = clock.instant();
         Instant from = now.minus(ChangedMembers.HISTORY_LENGTH).minus(LONGEST_COMMIT);
         Sql both =
-                Sql.of(SELECT_ENDED)
-                        .with(from, from, from)
+                Sql.of(SELECT_ENDED, from, from, from)
                         .add(" UNION ALL (")
                         .add(memberChanges.since(from, MAX_CHANGES + 1))
                         .add(")");
         List<UUID> sessions = new ArrayList<>();
         List<ChangedMembers.Change> changes = new ArrayList<>();
         for (Row row :
-                primary.call(c ->
-                        both.list(
-                                c,
-                                one ->
-                                        new Row(
-                                                Columns.id(one, 1),
-                                                Columns.instantOrNull(one, 2))))) {
+                both.list(
+                        primary,
+                        one -> new Row(Columns.id(one, 1), Columns.instantOrNull(one, 2)))) {
             Instant changedAt = row.changedAt();
             if (changedAt == null) {
                 sessions.add(row.id());
@@ -165,10 +160,7 @@ public class RecentlyEndedSessions implements EndedSessionsSource {
     /** Reads the replica if the primary is down. No session can end then, so none is missing. */
     private List<UUID> find(Instant from) {
         SqlFunction<Connection, List<UUID>> query =
-                c ->
-                        Sql.of(SELECT_ENDED)
-                                .with(from, from, from)
-                                .list(c, row -> Columns.id(row, "id"));
+                c -> Sql.of(SELECT_ENDED, from, from, from).list(c, row -> Columns.id(row, "id"));
         try {
             return primary.call(query);
         } catch (IllegalStateException e) {

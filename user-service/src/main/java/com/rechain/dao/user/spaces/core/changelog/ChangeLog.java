@@ -47,7 +47,7 @@ public class ChangeLog {
         changes.stream()
                 .filter(change -> !change.after().equals(change.before()))
                 .gather(Gatherers.windowFixed(BATCH))
-                .forEach(batch -> primary.call(insert(spaceId, author, batch)::update));
+                .forEach(batch -> insert(spaceId, author, batch).update(primary));
     }
 
     private static Sql insert(UUID spaceId, Author author, List<LoggedChange> changes) {

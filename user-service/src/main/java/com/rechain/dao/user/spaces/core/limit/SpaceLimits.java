@@ -51,7 +51,7 @@ public class SpaceLimits {
 
     /** Returns the limits and closed state of a space; empty if it does not exist. */
     public Optional<SpaceRestrictions> find(UUID spaceId) {
-        return primary.call(c -> Sql.of(SELECT_RESTRICTIONS).with(spaceId).first(c, this::terms));
+        return Sql.of(SELECT_RESTRICTIONS, spaceId).first(primary, this::terms);
     }
 
     /** The limits that apply unless operators override them for a space. */
@@ -80,7 +80,7 @@ public class SpaceLimits {
         int max = limitsOfOpenSpace(spaceId).members();
         Instant now = clock.instant();
         if (!memberQuota.tryTakeSlot(spaceId, max, now)) {
-            int members = count(Sql.of(COUNT_MEMBERS).with(spaceId));
+            int members = count(Sql.of(COUNT_MEMBERS, spaceId));
             if (members >= max) {
                 throw new ProblemException(limitReached("members", max, "members"));
             }
@@ -114,7 +114,7 @@ public class SpaceLimits {
     }
 
     private int invitedToday(UUID spaceId) {
-        return count(Sql.of(COUNT_INVITATIONS).with(spaceId, clock.instant().minus(DAY)));
+        return count(Sql.of(COUNT_INVITATIONS, spaceId, clock.instant().minus(DAY)));
     }
 
     /** The error response for a request to a closed space. */
@@ -144,7 +144,7 @@ public class SpaceLimits {
     }
 
     private int count(Sql select) {
-        return primary.call(c -> select.first(c, row -> row.getInt(1))).orElse(0);
+        return select.first(primary, row -> row.getInt(1)).orElse(0);
     }
 
     private SpaceRestrictions terms(ResultSet row) throws SQLException {

@@ -41,14 +41,11 @@ public class MemberDetailsRepository {
     public Map<UUID, MemberDetails> findAll(UUID spaceId, Collection<UUID> people) {
         Map<UUID, MemberDetails> found = new HashMap<>();
         for (List<UUID> batch : batches(people)) {
-            Sql select = Sql.of(FIND).with(spaceId).add(Sql.marks(batch.size()), batch.toArray());
-            primary.call(c ->
-                            select.list(
-                                    c,
-                                    row ->
-                                            Map.entry(
-                                                    Columns.id(row, "person_id"),
-                                                    MemberDetails.read(row))))
+            Sql.of(FIND, spaceId)
+                    .inList(batch)
+                    .list(
+                            primary,
+                            row -> Map.entry(Columns.id(row, "person_id"), MemberDetails.read(row)))
                     .forEach(one -> found.put(one.getKey(), one.getValue()));
         }
         return found;
@@ -77,7 +74,7 @@ public class MemberDetailsRepository {
                 written.add(Map.entry(id, after));
             }
         });
-        batches(written).forEach(batch -> primary.call(insert(spaceId, batch)::update));
+        batches(written).forEach(batch -> insert(spaceId, batch).update(primary));
         batches(emptied).forEach(batch -> delete(spaceId, batch));
         return written.size() + emptied.size();
     }
@@ -87,9 +84,9 @@ public class MemberDetailsRepository {
     public void moveTo(List<UUID> from, UUID to) {
         Sql select =
                 Sql.of("SELECT * FROM register_entry WHERE person_id IN ")
-                        .add(Sql.marks(from.size()), from.toArray())
+                        .inList(from)
                         .add(" ORDER BY person_id");
-        for (Stored one : primary.call(c -> select.list(c, Stored::read))) {
+        for (Stored one : select.list(primary, Stored::read)) {
             store(one.spaceId(), Map.of(to, one.details()));
             delete(one.spaceId(), List.of(one.personId()));
         }
@@ -108,18 +105,15 @@ public class MemberDetailsRepository {
     public int deleteInAllSpaces(Collection<UUID> people) {
         return batches(people).stream()
                 .map(batch ->
-                        Sql.of("DELETE FROM register_entry WHERE person_id IN ")
-                                .add(Sql.marks(batch.size()), batch.toArray()))
-                .mapToInt(delete -> primary.call(delete::update))
+                        Sql.of("DELETE FROM register_entry WHERE person_id IN ").inList(batch))
+                .mapToInt(delete -> delete.update(primary))
                 .sum();
     }
 
     private void delete(UUID spaceId, List<UUID> people) {
-        primary.call(
-                Sql.of("DELETE FROM register_entry WHERE space_id = ? AND person_id IN ")
-                                .with(spaceId)
-                                .add(Sql.marks(people.size()), people.toArray())
-                        ::update);
+        Sql.of("DELETE FROM register_entry WHERE space_id = ? AND person_id IN ", spaceId)
+                .inList(people)
+                .update(primary);
     }
 
     private static Sql insert(UUID spaceId, List<Map.Entry<UUID, MemberDetails>> rows) {

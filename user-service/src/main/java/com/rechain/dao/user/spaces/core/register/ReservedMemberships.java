@@ -85,13 +85,12 @@ public class ReservedMemberships {
         ofMember(memberId)
                 .ifPresent(kept -> {
                     links.revokeBySubject(List.of(kept.invitationId()));
-                    primary.call(Sql.of(RELEASE).with(kept.invitationId())::update);
+                    Sql.of(RELEASE, kept.invitationId()).update(primary);
                 });
     }
 
     private List<ReservedMembership> find(String condition, Object... values) {
-        return primary.call(
-                c -> Sql.of(FIND).add(condition, values).list(c, ReservedMemberships::read));
+        return Sql.of(FIND).add(condition, values).list(primary, ReservedMemberships::read);
     }
 
     private static ReservedMembership read(ResultSet row) throws SQLException {

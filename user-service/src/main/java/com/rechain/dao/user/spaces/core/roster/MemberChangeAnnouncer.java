@@ -57,7 +57,7 @@ class MemberChangeAnnouncer implements MemberChangeQuery {
 
     @Override
     public Sql since(Instant from, int limit) {
-        return Sql.of(CHANGED).with(from, limit);
+        return Sql.of(CHANGED, from, limit);
     }
 
     private Changed pendingChanges() {

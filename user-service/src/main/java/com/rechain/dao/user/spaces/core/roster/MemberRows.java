@@ -31,7 +31,7 @@ public final class MemberRows {
 
     public static Optional<MemberView> find(Connection connection, UUID spaceId, UUID accountId)
             throws SQLException {
-        return Sql.of(ONE).with(spaceId, accountId).first(connection, MemberRows::view);
+        return Sql.of(ONE, spaceId, accountId).first(connection, MemberRows::view);
     }
 
     /**
@@ -42,7 +42,7 @@ public final class MemberRows {
     public static List<MemberView> list(
             Connection connection, UUID spaceId, @Nullable NameSearch search, UUID after, int limit)
             throws SQLException {
-        Sql page = Sql.of(MEMBER).with(spaceId).add(" AND m.account_id > ?", after);
+        Sql page = Sql.of(MEMBER, spaceId).add(" AND m.account_id > ?", after);
         if (search != null) {
             page.add(search.condition("a.display_name", "a.handle"));
         }

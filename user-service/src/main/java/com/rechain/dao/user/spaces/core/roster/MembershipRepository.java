@@ -42,8 +42,7 @@ public class MembershipRepository {
     }
 
     public Optional<Membership> find(UUID spaceId, UUID accountId) {
-        return primary.call(c ->
-                Sql.of(FIND).with(spaceId, accountId).first(c, MembershipRepository::membership));
+        return Sql.of(FIND, spaceId, accountId).first(primary, MembershipRepository::membership);
     }
 
     /**
@@ -51,10 +50,7 @@ public class MembershipRepository {
      * so that two of them cannot deadlock.
      */
     List<Membership> findActiveByAccount(UUID accountId) {
-        return primary.call(c ->
-                Sql.of(ACTIVE_BY_ACCOUNT)
-                        .with(accountId)
-                        .list(c, MembershipRepository::membership));
+        return Sql.of(ACTIVE_BY_ACCOUNT, accountId).list(primary, MembershipRepository::membership);
     }
 
     /** Whether this member is the only owner of the space. */
@@ -69,13 +65,13 @@ public class MembershipRepository {
     }
 
     void insert(Membership member, Instant now) {
-        Sql insert = Sql.of(INSERT).with(member.spaceId(), member.accountId());
-        primary.call(withValues(insert, member, now)::update);
+        Sql insert = Sql.of(INSERT, member.spaceId(), member.accountId());
+        withValues(insert, member, now).update(primary);
     }
 
     void update(Membership member, Instant now) {
         Sql update = withValues(Sql.of(UPDATE), member, now);
-        primary.call(update.with(member.spaceId(), member.accountId())::update);
+        update.with(member.spaceId(), member.accountId()).update(primary);
     }
 
     /** Adds the columns after the key, which INSERT and UPDATE list in the same order. */
@@ -86,8 +82,7 @@ public class MembershipRepository {
     }
 
     private boolean hasOther(UUID spaceId, UUID accountId, String rolePattern) {
-        Sql select = Sql.of(OTHER_MEMBER_WITH_ROLE).with(spaceId, accountId, rolePattern);
-        return primary.call(c -> select.first(c, _ -> true)).isPresent();
+        return Sql.of(OTHER_MEMBER_WITH_ROLE, spaceId, accountId, rolePattern).exists(primary);
     }
 
     private static Membership membership(ResultSet row) throws SQLException {

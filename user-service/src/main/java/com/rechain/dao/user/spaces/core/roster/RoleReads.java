@@ -30,13 +30,12 @@ public class RoleReads {
     /** The role of an account in a space; empty if it is not a member. */
     public Optional<SpaceRole> role(UUID spaceId, UUID accountId) {
         return reads.read(c ->
-                Sql.of(ROLE)
-                        .with(spaceId, accountId)
+                Sql.of(ROLE, spaceId, accountId)
                         .first(c, row -> SpaceRole.valueOf(row.getString("role"))));
     }
 
     /** The owners and admins of a space. */
     public static List<UUID> admins(Connection connection, UUID spaceId) throws SQLException {
-        return Sql.of(ADMINS).with(spaceId).ids(connection);
+        return Sql.of(ADMINS, spaceId).ids(connection);
     }
 }

@@ -126,10 +126,8 @@ public class Roster {
     }
 
     private Weight lastOwnWeight(Membership former) {
-        return primary.call(c ->
-                        Sql.of(LAST_OWN_WEIGHT)
-                                .with(former.spaceId(), former.accountId())
-                                .first(c, WeightLedger::weight))
+        return Sql.of(LAST_OWN_WEIGHT, former.spaceId(), former.accountId())
+                .first(primary, WeightLedger::weight)
                 .orElse(Weight.ZERO);
     }
 }

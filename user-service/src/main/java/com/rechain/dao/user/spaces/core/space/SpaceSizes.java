@@ -70,7 +70,7 @@ public class SpaceSizes {
             delayed = "1m",
             concurrentExecution = Scheduled.ConcurrentExecution.SKIP)
     void countDue() {
-        primary.call(Sql.of(DUE).with(clock.instant())::ids).forEach(this::recount);
+        Sql.of(DUE, clock.instant()).ids(primary).forEach(this::recount);
     }
 
     /** Stores the member counts of a space. Recounts after a tenth of its age, 6 h at most. */
@@ -80,8 +80,7 @@ public class SpaceSizes {
 
     private int store(Connection connection, UUID id, Instant now) throws SQLException {
         Size size =
-                Sql.of(MEMBERS)
-                        .with(id)
+                Sql.of(MEMBERS, id)
                         .first(
                                 connection,
                                 row ->
@@ -98,8 +97,7 @@ public class SpaceSizes {
         Duration interval = Duration.between(size.createdAt(), now).dividedBy(10);
         Instant recountAt =
                 now.plus(interval.compareTo(MAX_INTERVAL) < 0 ? interval : MAX_INTERVAL);
-        return Sql.of(STORE)
-                .with(id, size.members(), joined, recountAt)
+        return Sql.of(STORE, id, size.members(), joined, recountAt)
                 .with(size.members(), joined, recountAt)
                 .update(connection);
     }

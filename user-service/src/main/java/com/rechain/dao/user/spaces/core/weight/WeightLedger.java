@@ -88,7 +88,7 @@ public class WeightLedger {
     @Transactional(TxType.MANDATORY)
     public void open(UUID spaceId, Instant now) {
         Instant before = now.minus(1, ChronoUnit.MICROS);
-        primary.call(c -> Sql.of(OPEN).with(spaceId, before).update(c));
+        Sql.of(OPEN, spaceId, before).update(primary);
     }
 
     /**
@@ -98,10 +98,8 @@ public class WeightLedger {
      */
     @Transactional(TxType.MANDATORY)
     public Optional<Instant> lock(UUID spaceId) {
-        return primary.call(c ->
-                        Sql.of(LOCK)
-                                .with(spaceId)
-                                .first(c, row -> Columns.instant(row, "settled_through")))
+        return Sql.of(LOCK, spaceId)
+                .first(primary, row -> Columns.instant(row, "settled_through"))
                 .map(this::nextEffectiveTime);
     }
 
@@ -140,15 +138,13 @@ public class WeightLedger {
     /** The last checkpoint at or before {@code at}; empty if there is none. */
     public static Optional<WeightCheckpoint> at(
             Connection connection, UUID spaceId, UUID accountId, Instant at) throws SQLException {
-        return Sql.of(CHECKPOINT_AT)
-                .with(spaceId, accountId, at)
+        return Sql.of(CHECKPOINT_AT, spaceId, accountId, at)
                 .first(connection, WeightLedger::checkpoint);
     }
 
     /** The weight that a space gives to a new member for whom no admin or invitation names one. */
     public static Weight defaultWeight(Connection connection, UUID spaceId) throws SQLException {
-        return Sql.of(JOIN_WITHOUT_WEIGHT)
-                .with(spaceId)
+        return Sql.of(JOIN_WITHOUT_WEIGHT, spaceId)
                 .first(
                         connection,
                         row ->
@@ -169,7 +165,7 @@ public class WeightLedger {
     }
 
     private static int settle(Connection connection, UUID spaceId, Instant at) throws SQLException {
-        return Sql.of(SETTLE).with(at, spaceId).update(connection);
+        return Sql.of(SETTLE, at, spaceId).update(connection);
     }
 
     private static void insert(

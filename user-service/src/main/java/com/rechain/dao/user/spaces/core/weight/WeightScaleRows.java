@@ -42,8 +42,7 @@ public final class WeightScaleRows {
     /** The scale of the weights that the ledger has for {@code at}. */
     public static WeightScale at(Connection connection, UUID spaceId, Instant at)
             throws SQLException {
-        return Sql.of(SCALE_AT)
-                .with(spaceId, at)
+        return Sql.of(SCALE_AT, spaceId, at)
                 .first(connection, WeightScale::read)
                 .orElse(WeightScale.PLAIN);
     }
@@ -52,15 +51,13 @@ public final class WeightScaleRows {
     public static int append(
             Connection connection, UUID spaceId, Instant effectiveAt, WeightScale scale)
             throws SQLException {
-        return Sql.of(APPEND)
-                .with(spaceId, effectiveAt, scale.decimals(), scale.unit())
+        return Sql.of(APPEND, spaceId, effectiveAt, scale.decimals(), scale.unit())
                 .update(connection);
     }
 
     private static WeightScale read(Connection connection, String query, UUID spaceId)
             throws SQLException {
-        return Sql.of(query)
-                .with(spaceId)
+        return Sql.of(query, spaceId)
                 .first(connection, WeightScale::read)
                 .orElse(WeightScale.PLAIN);
     }

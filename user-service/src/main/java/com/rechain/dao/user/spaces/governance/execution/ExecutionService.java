@@ -82,8 +82,8 @@ public class ExecutionService {
         }
         ExecutionOutcome outcome = carryOut(spaceId, request);
         if (outcome instanceof ExecutionOutcome.Done(String result)) {
-            Sql insert = Sql.of(INSERT).with(spaceId, executionId, request.proposalId());
-            primary.call(insert.with(hash, result, now)::update);
+            Sql insert = Sql.of(INSERT, spaceId, executionId, request.proposalId());
+            insert.with(hash, result, now).update(primary);
         }
         return outcome;
     }
@@ -158,8 +158,7 @@ public class ExecutionService {
     }
 
     private Optional<PastExecution> find(UUID spaceId, UUID executionId) {
-        Sql select = Sql.of(FIND).with(spaceId, executionId);
-        return primary.call(c -> select.first(c, PastExecution::read));
+        return Sql.of(FIND, spaceId, executionId).first(primary, PastExecution::read);
     }
 
     private static String hash(ExecutionRequest request) {

@@ -25,7 +25,7 @@ final class InvitationWeightRows {
 
     static int convert(Connection connection, DecimalsChange rescaling) throws SQLException {
         for (Weight weight :
-                Sql.of(PENDING).with(rescaling.spaceId()).list(connection, WeightLedger::weight)) {
+                Sql.of(PENDING, rescaling.spaceId()).list(connection, WeightLedger::weight)) {
             if (rescaling.convert(weight).isEmpty()) {
                 throw rescaling.refusal(
                         "invitation",
@@ -41,7 +41,7 @@ final class InvitationWeightRows {
                                 .with(
                                         BigInteger.TEN.pow(WeightScale.MAX_DIGITS - addedDecimals),
                                         factor)
-                        : Sql.of(DIVIDE).with(factor, factor);
+                        : Sql.of(DIVIDE, factor, factor);
         return update.with(rescaling.spaceId()).update(connection);
     }
 }

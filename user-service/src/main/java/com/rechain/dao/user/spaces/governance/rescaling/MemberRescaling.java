@@ -69,10 +69,8 @@ class MemberRescaling {
     }
 
     private List<Converted> page(DecimalsChange rescaling, UUID after) {
-        return primary.call(c ->
-                Sql.of(MEMBERS)
-                        .with(rescaling.spaceId(), after, PAGE_SIZE)
-                        .list(c, row -> converted(rescaling, row)));
+        return Sql.of(MEMBERS, rescaling.spaceId(), after, PAGE_SIZE)
+                .list(primary, row -> converted(rescaling, row));
     }
 
     private static Converted converted(DecimalsChange rescaling, ResultSet row)

@@ -31,16 +31,14 @@ final class SettingsRows {
     private SettingsRows() {}
 
     static SettingsView latest(Connection connection, UUID spaceId) throws SQLException {
-        return Sql.of(LATEST)
-                .with(spaceId)
+        return Sql.of(LATEST, spaceId)
                 .first(connection, SettingsRows::view)
                 .orElseGet(() -> SettingsView.defaults(spaceId));
     }
 
     /** The current settings of a space that exists, with the scale of their amounts. */
     static ScaledSettings withScale(Connection connection, UUID spaceId) throws SQLException {
-        return Sql.of(WITH_SCALE)
-                .with(spaceId)
+        return Sql.of(WITH_SCALE, spaceId)
                 .first(
                         connection,
                         row ->
@@ -56,7 +54,7 @@ final class SettingsRows {
             throws SQLException {
         return version == 0
                 ? Optional.of(SettingsView.defaults(spaceId))
-                : Sql.of(FIND).with(spaceId, version).first(connection, SettingsRows::view);
+                : Sql.of(FIND, spaceId, version).first(connection, SettingsRows::view);
     }
 
     static int insert(Connection connection, SettingsView view) throws SQLException {

@@ -134,7 +134,7 @@ public class AddresslessListComparison {
         if (list.lines().stream().allMatch(line -> line.name() == null)) {
             return List.of();
         }
-        return primary.call(c -> select.list(c, AddresslessListComparison::person));
+        return select.list(primary, AddresslessListComparison::person);
     }
 
     private static KnownPerson person(ResultSet row) throws SQLException {

@@ -194,7 +194,7 @@ public class AddresslessMembers {
 
     private void revokeMailedLinks(UUID accountId, Instant now) {
         reservations.release(accountId);
-        primary.call(Sql.of(END_MAILED_LINKS).with(now, accountId)::update);
+        Sql.of(END_MAILED_LINKS, now, accountId).update(primary);
     }
 
     private KnownPerson require(UUID spaceId, UUID accountId) {

@@ -34,13 +34,12 @@ final class KnownPeopleRows {
 
     /** The current and former members without an email address of their own. */
     static List<KnownPerson> addressless(Connection connection, UUID spaceId) throws SQLException {
-        return Sql.of(ADDRESSLESS).with(spaceId).list(connection, KnownPeopleRows::read);
+        return Sql.of(ADDRESSLESS, spaceId).list(connection, KnownPeopleRows::read);
     }
 
     static Optional<KnownPerson> addressless(Connection connection, UUID spaceId, UUID accountId)
             throws SQLException {
-        return Sql.of(ADDRESSLESS)
-                .with(spaceId)
+        return Sql.of(ADDRESSLESS, spaceId)
                 .add(" AND a.id = ?", accountId)
                 .first(connection, KnownPeopleRows::read);
     }
@@ -50,8 +49,7 @@ final class KnownPeopleRows {
      */
     static List<KnownPerson> withOwnEmail(Connection connection, UUID spaceId, Instant now)
             throws SQLException {
-        return Sql.of(WITH_OWN_EMAIL)
-                .with(spaceId, now, spaceId)
+        return Sql.of(WITH_OWN_EMAIL, spaceId, now, spaceId)
                 .list(connection, KnownPeopleRows::read);
     }
 

@@ -34,10 +34,7 @@ final class RosterLookup {
     private RosterLookup() {}
 
     static HeadcountAndWeight total(Connection connection, UUID spaceId) throws SQLException {
-        return Sql.of(TOTAL)
-                .with(spaceId)
-                .first(connection, HeadcountAndWeight::read)
-                .orElseThrow();
+        return Sql.of(TOTAL, spaceId).first(connection, HeadcountAndWeight::read).orElseThrow();
     }
 
     /**

@@ -92,11 +92,8 @@ public class LetterCodes {
         // The lock ensures only one valid code if two officers print at the same time.
         Instant now = ledger.lockExisting(spaceId);
         limits.requireOpen(spaceId);
-        Sql select =
-                Sql.of(ADDRESSLESS)
-                        .with(spaceId)
-                        .add(Sql.marks(memberIds.size()), memberIds.toArray());
-        List<UUID> members = primary.call(select::ids);
+        Sql select = Sql.of(ADDRESSLESS, spaceId).inList(memberIds);
+        List<UUID> members = select.ids(primary);
         if (members.isEmpty()) {
             return new LetterCodesView(List.of());
         }
@@ -142,11 +139,7 @@ public class LetterCodes {
                     UserProblem.LETTER_CODE_EXISTS.with(
                             "A new code ends the old one. Send reprint=true, or leave these members out."));
         }
-        primary.call(
-                Sql.of(REVOKE)
-                                .with(now)
-                                .add(Sql.marks(old.size()), old.stream().map(Key::linkId).toArray())
-                        ::update);
+        Sql.of(REVOKE, now).inList(old.stream().map(Key::linkId).toList()).update(primary);
         return old.stream().map(Key::accountId).collect(Collectors.toSet());
     }
 }

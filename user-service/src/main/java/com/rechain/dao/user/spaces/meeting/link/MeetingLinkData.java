@@ -52,9 +52,7 @@ class MeetingLinkData implements PersonalData, AccountClosingStep {
 
     @Override
     public void close(UUID accountId) {
-        primary.call(
-                Sql.of("DELETE FROM meeting_link WHERE account_id = ? AND code_hash IS NULL")
-                                .with(accountId)
-                        ::update);
+        Sql.of("DELETE FROM meeting_link WHERE account_id = ? AND code_hash IS NULL", accountId)
+                .update(primary);
     }
 }

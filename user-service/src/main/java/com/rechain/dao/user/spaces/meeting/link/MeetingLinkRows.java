@@ -63,8 +63,7 @@ final class MeetingLinkRows {
     static boolean isUsed(Connection connection, Key key) throws SQLException {
         return Sql.of("SELECT 1 FROM meeting_link" + KEY + " AND used_at IS NOT NULL")
                 .with(key.meetingId(), key.accountId(), key.linkId())
-                .first(connection, _ -> true)
-                .isPresent();
+                .exists(connection);
     }
 
     /** Records the use of a link. Returns true only for its first use. */

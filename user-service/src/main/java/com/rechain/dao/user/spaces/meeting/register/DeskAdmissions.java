@@ -76,10 +76,8 @@ class DeskAdmissions {
                                                 "There is no such invitation.")));
         if (!invitation.isPendingAt(now)
                 || review.endInvalidAndKeepValid(spaceId, List.of(invitation)).isEmpty()) {
-            return primary.call(c ->
-                            Sql.of(ACCEPTED_BY)
-                                    .with(invitationId)
-                                    .first(c, row -> Columns.id(row, 1)))
+            return Sql.of(ACCEPTED_BY, invitationId)
+                    .first(primary, row -> Columns.id(row, 1))
                     .flatMap(id -> roster.member(spaceId, id))
                     .orElseThrow(DeskAdmissions::closed);
         }

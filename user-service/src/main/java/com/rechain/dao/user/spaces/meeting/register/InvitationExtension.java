@@ -47,13 +47,11 @@ class InvitationExtension {
         Instant now = ledger.lockExisting(meeting.spaceId());
         Instant until =
                 Collections.max(List.of(meeting.details().endsAt(), now)).plus(AFTER_THE_END);
-        primary.call(
-                Sql.of(EXTEND_FUTURE_INVITATIONS).with(until, meeting.spaceId(), until)::update);
-        List<UUID> due = primary.call(Sql.of(DUE).with(meeting.spaceId(), now, until)::ids);
+        Sql.of(EXTEND_FUTURE_INVITATIONS, until, meeting.spaceId(), until).update(primary);
+        List<UUID> due = Sql.of(DUE, meeting.spaceId(), now, until).ids(primary);
         for (List<UUID> ids : due.stream().gather(Gatherers.windowFixed(1_000)).toList()) {
             for (String text : List.of(EXTEND_LINKS, EXTEND_INVITATIONS)) {
-                Sql update = Sql.of(text).with(until).add(Sql.marks(ids.size()), ids.toArray());
-                primary.call(update::update);
+                Sql.of(text, until).inList(ids).update(primary);
             }
         }
     }

@@ -55,8 +55,7 @@ class MeetingRegisterLookup {
 
     Part pageAfter(UUID spaceId, UUID after) {
         Sql select =
-                Sql.of(MEMBERS)
-                        .with(spaceId)
+                Sql.of(MEMBERS, spaceId)
                         .add(
                                 " AND m.account_id > ? ORDER BY m.account_id LIMIT ?",
                                 after,
@@ -77,16 +76,11 @@ class MeetingRegisterLookup {
     List<Entry> findMembers(UUID spaceId, List<UUID> ids) {
         return ids.isEmpty()
                 ? List.of()
-                : read(
-                        Sql.of(MEMBERS)
-                                .with(spaceId)
-                                .add(
-                                        " AND m.account_id IN " + Sql.marks(ids.size()),
-                                        ids.toArray()));
+                : read(Sql.of(MEMBERS, spaceId).add(" AND m.account_id IN ").inList(ids));
     }
 
     private List<Entry> read(Sql select) {
-        return primary.call(c -> select.list(c, MeetingRegisterLookup::member));
+        return select.list(primary, MeetingRegisterLookup::member);
     }
 
     private static Entry member(ResultSet row) throws SQLException {

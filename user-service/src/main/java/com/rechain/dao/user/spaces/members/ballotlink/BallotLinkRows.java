@@ -68,17 +68,15 @@ public class BallotLinkRows {
     List<Recipient> recipients(
             UUID spaceId, List<UUID> accountIds, Instant validUntil, boolean allowsLinks) {
         Sql select =
-                Sql.of(MEMBERS + Sql.marks(accountIds.size()))
-                        .with(spaceId, validUntil, allowsLinks);
+                Sql.of(MEMBERS + Sql.marks(accountIds.size()), spaceId, validUntil, allowsLinks);
         accountIds.forEach(select::with);
-        return primary.call(c ->
-                select.list(
-                        c,
-                        row ->
-                                new Recipient(
-                                        Columns.id(row, "id"),
-                                        row.getString("email"),
-                                        Columns.idOrNull(row, "link_id"))));
+        return select.list(
+                primary,
+                row ->
+                        new Recipient(
+                                Columns.id(row, "id"),
+                                row.getString("email"),
+                                Columns.idOrNull(row, "link_id")));
     }
 
     public void insert(UUID spaceId, List<Recipient> recipients, Instant now, Instant expiresAt) {
@@ -95,12 +93,12 @@ public class BallotLinkRows {
                     expiresAt);
             comma = ", ";
         }
-        primary.call(insert::update);
+        insert.update(primary);
     }
 
     /** The member that a link belongs to; empty if the link is no longer valid. */
     public Optional<LinkOwner> holder(UUID linkId, Instant now) {
-        return primary.call(c -> Sql.of(HOLDER).with(linkId, now).first(c, BallotLinkRows::holder));
+        return Sql.of(HOLDER, linkId, now).first(primary, BallotLinkRows::holder);
     }
 
     private static LinkOwner holder(ResultSet row) throws SQLException {

@@ -36,8 +36,8 @@ public class InvitationMailStates {
      */
     public void report(String state, List<UUID> linkIds) {
         Instant now = clock.instant();
-        Sql select = Sql.of(INVITATIONS).add(Sql.marks(linkIds.size()), linkIds.toArray());
-        List<UUID> invitations = primary.call(select::ids);
+        Sql select = Sql.of(INVITATIONS).inList(linkIds);
+        List<UUID> invitations = select.ids(primary);
         if (!invitations.isEmpty()) {
             store(state, now, invitations);
         }
@@ -49,7 +49,7 @@ public class InvitationMailStates {
     }
 
     private void store(String state, Instant sentUntil, List<UUID> ids) {
-        Sql update = Sql.of(STORE).with(state, sentUntil);
-        primary.call(update.add(Sql.marks(ids.size()), ids.toArray())::update);
+        Sql update = Sql.of(STORE, state, sentUntil);
+        update.inList(ids).update(primary);
     }
 }

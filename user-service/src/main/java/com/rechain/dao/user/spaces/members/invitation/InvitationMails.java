@@ -96,10 +96,8 @@ public class InvitationMails implements InvitationResender {
     public int remainingToday(UUID spaceId) {
         Instant yesterday = clock.instant().minus(Duration.ofDays(1));
         int sent =
-                primary.call(c ->
-                                Sql.of(SENT)
-                                        .with(spaceId, yesterday, yesterday)
-                                        .first(c, row -> row.getInt(1)))
+                Sql.of(SENT, spaceId, yesterday, yesterday)
+                        .first(primary, row -> row.getInt(1))
                         .orElse(0);
         return Math.max(0, MAX_PER_DAY - sent);
     }
@@ -133,14 +131,12 @@ public class InvitationMails implements InvitationResender {
 
     @Override
     public void resendTo(EmailAddress address) {
-        Sql newest = Sql.of(NEWEST).with(address.mailbox(), clock.instant(), address.key());
-        primary.call(c ->
-                        newest.first(
-                                c,
-                                row ->
-                                        Map.entry(
-                                                Columns.id(row, "link_id"),
-                                                InvitationRows.invitation(row))))
+        Sql.of(NEWEST, address.mailbox(), clock.instant(), address.key())
+                .first(
+                        primary,
+                        row ->
+                                Map.entry(
+                                        Columns.id(row, "link_id"), InvitationRows.invitation(row)))
                 .ifPresentOrElse(
                         found -> {
                             InvitationMailContent facts =
@@ -153,9 +149,8 @@ public class InvitationMails implements InvitationResender {
 
     /** Mails a new link, because a membership stays reserved after its invitation expires. */
     private void offerReservedMembership(EmailAddress address) {
-        Sql keeping = Sql.of(RESERVING_INVITATION).with(address.mailbox(), address.key());
-        Invitation invitation =
-                primary.call(c -> keeping.first(c, InvitationRows::invitation)).orElse(null);
+        Sql keeping = Sql.of(RESERVING_INVITATION, address.mailbox(), address.key());
+        Invitation invitation = keeping.first(primary, InvitationRows::invitation).orElse(null);
         if (invitation != null) {
             InvitationMailContent facts = factsForRequestedMail(invitation, address);
             String to = ((Invitee.Address) invitation.invitee()).text();
@@ -193,10 +188,8 @@ public class InvitationMails implements InvitationResender {
 
     private InvitationMailContent facts(Invitation invitation, String address) {
         String key = EmailAddress.parse(address).map(EmailAddress::key).orElse(address);
-        return primary.call(c ->
-                        Sql.of(FACTS)
-                                .with(invitation.invitedBy(), key, invitation.spaceId())
-                                .first(c, row -> facts(row, invitation.offer())))
+        return Sql.of(FACTS, invitation.invitedBy(), key, invitation.spaceId())
+                .first(primary, row -> facts(row, invitation.offer()))
                 .orElseGet(() -> new InvitationMailContent(null, Map.of()));
     }
 

@@ -43,8 +43,7 @@ public final class InvitationRows {
     static int insert(Connection connection, Invitation invitation) throws SQLException {
         Invitee invitee = invitation.invitee();
         Weight weight = invitation.offer().weight();
-        return Sql.of(INSERT)
-                .with(invitation.id(), invitation.spaceId(), invitee.kind())
+        return Sql.of(INSERT, invitation.id(), invitation.spaceId(), invitee.kind())
                 .with(invitee instanceof Invitee.Account(UUID id) ? id : null)
                 .with(invitee instanceof Invitee.Address address ? address.text() : null)
                 .with(invitee instanceof Invitee.Address address ? address.mailbox() : null)
@@ -60,8 +59,7 @@ public final class InvitationRows {
     }
 
     public static Optional<Invitation> find(Connection connection, UUID id) throws SQLException {
-        return Sql.of("SELECT * FROM invitation WHERE id = ?")
-                .with(id)
+        return Sql.of("SELECT * FROM invitation WHERE id = ?", id)
                 .first(connection, InvitationRows::invitation);
     }
 
@@ -78,10 +76,10 @@ public final class InvitationRows {
             UUID after,
             int limit)
             throws SQLException {
-        return Sql.of(PENDING_AND_UNEXPIRED)
-                .with(spaceId, now)
+        return Sql.of(PENDING_AND_UNEXPIRED, spaceId, now)
                 .add(" AND kind <> 'LINK' AND sent_at <= ?", sentUntil)
-                .add(" AND role IN " + Sql.marks(roles.size()), roles.toArray())
+                .add(" AND role IN ")
+                .inList(roles)
                 .add(" AND id > ? ORDER BY id LIMIT ?", after, limit)
                 .list(connection, InvitationRows::invitation);
     }
@@ -105,15 +103,14 @@ public final class InvitationRows {
     public static boolean close(
             Connection connection, UUID id, InvitationState state, UUID by, Instant now)
             throws SQLException {
-        return Sql.of(CLOSE).with(state, by, now, id).update(connection) == 1;
+        return Sql.of(CLOSE, state, by, now, id).update(connection) == 1;
     }
 
     /** Closes the pending invitations among {@code ids}. */
     static int end(Connection connection, List<UUID> ids, InvitationEnding ending, Instant now)
             throws SQLException {
-        return Sql.of(END)
-                .with(ending.state(), ending.reason(), ending.answeredBy(), now)
-                .add(Sql.marks(ids.size()), ids.toArray())
+        return Sql.of(END, ending.state(), ending.reason(), ending.answeredBy(), now)
+                .inList(ids)
                 .update(connection);
     }
 
@@ -127,9 +124,7 @@ public final class InvitationRows {
     }
 
     public static int incrementUses(Connection connection, UUID id) throws SQLException {
-        return Sql.of("UPDATE invitation SET uses = uses + 1 WHERE id = ?")
-                .with(id)
-                .update(connection);
+        return Sql.of("UPDATE invitation SET uses = uses + 1 WHERE id = ?", id).update(connection);
     }
 
     /** Revokes a closed account's pending invitations, and erases its emails and names. */

@@ -61,10 +61,8 @@ public class Invitations implements AccountClosingStep {
     /** The lifetime of a personal invitation: {@code wanted}, extended past announced meetings. */
     public Duration lifetimeCoveringMeetings(UUID spaceId, Duration wanted) {
         Instant now = clock.instant();
-        return primary.call(c ->
-                        Sql.of(KEPT_UNTIL)
-                                .with(spaceId, now.plus(wanted))
-                                .first(c, row -> Columns.instant(row, "invitations_until")))
+        return Sql.of(KEPT_UNTIL, spaceId, now.plus(wanted))
+                .first(primary, row -> Columns.instant(row, "invitations_until"))
                 .map(until -> Duration.between(now, until))
                 .orElse(wanted);
     }

@@ -17,7 +17,6 @@ class JoinRequestErasure implements AccountClosingStep {
 
     @Override
     public void close(UUID accountId) {
-        Sql delete = Sql.of("DELETE FROM join_request WHERE account_id = ?").with(accountId);
-        primary.call(delete::update);
+        Sql.of("DELETE FROM join_request WHERE account_id = ?", accountId).update(primary);
     }
 }

@@ -43,9 +43,8 @@ final class JoinRequestRows {
 
     /** Writes a new request in place of the person's last one. */
     static int replace(Connection connection, MemberRequested asked) throws SQLException {
-        Sql.of(DELETE).with(asked.spaceId(), asked.userId()).update(connection);
-        return Sql.of(INSERT)
-                .with(asked.spaceId(), asked.userId(), Ids.next())
+        Sql.of(DELETE, asked.spaceId(), asked.userId()).update(connection);
+        return Sql.of(INSERT, asked.spaceId(), asked.userId(), Ids.next())
                 .with(asked.message(), asked.requestedAt())
                 .update(connection);
     }
@@ -59,7 +58,7 @@ final class JoinRequestRows {
             UUID by,
             Instant now)
             throws SQLException {
-        return Sql.of(DECIDE).with(state, by, now, spaceId, accountId).update(connection) == 1;
+        return Sql.of(DECIDE, state, by, now, spaceId, accountId).update(connection) == 1;
     }
 
     /** The state of the person's last request; empty if there was none. */
@@ -73,8 +72,7 @@ final class JoinRequestRows {
     /** The pending request of an account that is not a member. */
     static Optional<JoinRequestView> find(Connection connection, UUID spaceId, UUID accountId)
             throws SQLException {
-        return Sql.of(PENDING)
-                .with(spaceId)
+        return Sql.of(PENDING, spaceId)
                 .add(" AND r.account_id = ?", accountId)
                 .first(connection, row -> row(row).view());
     }
@@ -82,8 +80,7 @@ final class JoinRequestRows {
     /** Up to {@code limit} pending requests with ids above {@code after}, oldest first. */
     static List<Row> list(Connection connection, UUID spaceId, UUID after, int limit)
             throws SQLException {
-        return Sql.of(PENDING)
-                .with(spaceId)
+        return Sql.of(PENDING, spaceId)
                 .add(" AND r.id > ? ORDER BY r.id LIMIT ?", after, limit)
                 .list(connection, JoinRequestRows::row);
     }

@@ -79,9 +79,7 @@ class AccountStandingLookup {
             Connection connection, Set<AccountInSpace> people, Set<AccountInSpace> banned)
             throws SQLException {
         Object[] spaces = ids(people, AccountInSpace::spaceId);
-        Set<UUID> visible =
-                Set.copyOf(
-                        Sql.of(NOT_PRIVATE).add(Sql.marks(spaces.length), spaces).ids(connection));
+        Set<UUID> visible = Set.copyOf(Sql.of(NOT_PRIVATE).inList(spaces).ids(connection));
         Sql requests = Sql.of(REQUESTS).where(OPEN_REQUEST);
         Sql invitations =
                 Sql.of(INVITATIONS).where("state = 'PENDING' AND expires_at > ?", clock.instant());
@@ -110,8 +108,7 @@ class AccountStandingLookup {
     private static Sql filterByPeople(Sql select, Collection<AccountInSpace> people) {
         Object[] accounts = ids(people, AccountInSpace::accountId);
         Object[] spaces = ids(people, AccountInSpace::spaceId);
-        return select.where("account_id IN " + Sql.marks(accounts.length), accounts)
-                .where("space_id IN " + Sql.marks(spaces.length), spaces);
+        return select.where("account_id IN ").inList(accounts).where("space_id IN ").inList(spaces);
     }
 
     private static Object[] ids(

@@ -62,15 +62,12 @@ class OwnSpacesReads {
         UUID before = Cursor.before(cursor);
         List<OwnSpaceView> rows =
                 reads.read(c ->
-                        Sql.of(SPACES)
-                                .with(accountId, before, limit + 1)
-                                .list(c, OwnSpacesReads::view));
+                        Sql.of(SPACES, accountId, before, limit + 1).list(c, OwnSpacesReads::view));
         return Page.of(rows, limit, row -> Cursor.encode(row.space().id()));
     }
 
     Versioned<Optional<UUID>> idOf(String slug, long minVersion) {
-        return reads.read(
-                minVersion, c -> Sql.of(ID).with(slug).first(c, row -> Columns.id(row, 1)));
+        return reads.read(minVersion, c -> Sql.of(ID, slug).first(c, row -> Columns.id(row, 1)));
     }
 
     /** Reads the overview of any space, even a private one. The caller checks access. */
@@ -79,7 +76,7 @@ class OwnSpacesReads {
     }
 
     private Optional<SpaceOverview> overview(Connection connection, UUID id) throws SQLException {
-        SpaceView space = Sql.of(SPACE).with(id).first(connection, SpaceReads::view).orElse(null);
+        SpaceView space = Sql.of(SPACE, id).first(connection, SpaceReads::view).orElse(null);
         if (space == null) {
             return Optional.empty();
         }
@@ -100,8 +97,7 @@ class OwnSpacesReads {
 
     private static Optional<OwnMembership> membership(
             Connection connection, UUID spaceId, UUID accountId) throws SQLException {
-        return Sql.of(MEMBERSHIP)
-                .with(spaceId, accountId)
+        return Sql.of(MEMBERSHIP, spaceId, accountId)
                 .first(
                         connection,
                         row ->

@@ -60,17 +60,16 @@ class AddressErasure implements AccountClosingStep {
     private int erase(Connection connection, EmailAddress address) throws SQLException {
         Instant now = clock.instant();
         String mailbox = address.mailbox();
-        List<UUID> invitations = Sql.of(INVITATIONS).with(mailbox).ids(connection);
+        List<UUID> invitations = Sql.of(INVITATIONS, mailbox).ids(connection);
         for (UUID invitation : invitations) {
-            Sql.of(ERASE_IN_LINKS).with(now).add("subject_id = ?", invitation).update(connection);
+            Sql.of(ERASE_IN_LINKS, now).add("subject_id = ?", invitation).update(connection);
         }
         details.deleteInAllSpaces(invitations);
-        Sql.of(REVOKE).with(now, mailbox).update(connection);
-        Sql.of(ERASE_IN_INVITATIONS).with(mailbox).update(connection);
+        Sql.of(REVOKE, now, mailbox).update(connection);
+        Sql.of(ERASE_IN_INVITATIONS, mailbox).update(connection);
         // Erase links requested before an account had the address. Links of other accounts stay,
         // because one of them may be needed to recover a stolen account.
-        return Sql.of(ERASE_IN_LINKS)
-                .with(now)
+        return Sql.of(ERASE_IN_LINKS, now)
                 .add("account_id IS NULL AND address IN (?, ?)", address.text(), address.key())
                 .update(connection);
     }

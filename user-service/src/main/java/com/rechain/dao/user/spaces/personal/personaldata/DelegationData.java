@@ -55,7 +55,7 @@ class DelegationData implements PersonalData {
 
     private static PageQuery<OwnDelegation> sets(UUID personId) {
         return (connection, last) -> {
-            Sql sets = Sql.of(SETS).with(personId);
+            Sql sets = Sql.of(SETS, personId);
             if (last != null) {
                 sets.add(AFTER, last.spaceId(), last.scope(), last.since());
             }
@@ -65,8 +65,7 @@ class DelegationData implements PersonalData {
 
     private static List<Delegate> parts(Connection connection, UUID personId, OwnDelegation set)
             throws SQLException {
-        return Sql.of(PARTS)
-                .with(set.spaceId(), personId, set.scope(), set.since())
+        return Sql.of(PARTS, set.spaceId(), personId, set.scope(), set.since())
                 .list(
                         connection,
                         row ->

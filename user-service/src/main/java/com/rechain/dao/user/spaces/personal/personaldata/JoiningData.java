@@ -95,8 +95,7 @@ class JoiningData implements PersonalData {
 
     private static PageQuery<OwnInvitation> invitations(UUID personId, @Nullable String mailbox) {
         return (connection, last) ->
-                Sql.of(INVITATIONS)
-                        .with(personId, personId, mailbox)
+                Sql.of(INVITATIONS, personId, personId, mailbox)
                         .with(last == null ? Ids.BEFORE_ALL : last.id())
                         .list(connection, JoiningData::invitation);
     }

@@ -88,8 +88,7 @@ class MembershipData implements PersonalData {
 
     private static PageQuery<OwnWeight> weights(UUID spaceId, UUID personId) {
         return (connection, last) ->
-                Sql.of(WEIGHTS)
-                        .with(spaceId, personId, last == null ? BEGINNING : last.since())
+                Sql.of(WEIGHTS, spaceId, personId, last == null ? BEGINNING : last.since())
                         .list(
                                 connection,
                                 row ->
@@ -102,8 +101,7 @@ class MembershipData implements PersonalData {
 
     private static PageQuery<OwnRole> roles(UUID spaceId, UUID personId) {
         return (connection, last) ->
-                Sql.of(ROLES)
-                        .with(personId, spaceId, last == null ? BEGINNING : last.since())
+                Sql.of(ROLES, personId, spaceId, last == null ? BEGINNING : last.since())
                         .list(
                                 connection,
                                 row ->

@@ -55,11 +55,11 @@ class OldInvitationErasure {
     }
 
     private int forget(Instant until) {
-        return primary.call(Sql.of(ERASE_ADDRESSES).with(until.minus(SCAN_WINDOW), until)::update);
+        return Sql.of(ERASE_ADDRESSES, until.minus(SCAN_WINDOW), until).update(primary);
     }
 
     private int eraseDetails(Instant until) {
         return details.deleteInAllSpaces(
-                primary.call(Sql.of(WITH_DETAILS).with(until.minus(SCAN_WINDOW), until)::ids));
+                Sql.of(WITH_DETAILS, until.minus(SCAN_WINDOW), until).ids(primary));
     }
 }

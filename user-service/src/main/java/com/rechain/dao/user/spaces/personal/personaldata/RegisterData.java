@@ -69,8 +69,7 @@ class RegisterData implements PersonalData, AccountClosingStep {
                 accounts.findOwn(personId).flatMap(AccountView::confirmedMailbox).orElse(null);
         PageQuery<OwnEntry> entries =
                 (connection, last) ->
-                        Sql.of(ENTRIES)
-                                .with(personId, personId, mailbox)
+                        Sql.of(ENTRIES, personId, personId, mailbox)
                                 .with(last == null ? Ids.BEFORE_ALL : last.spaceId())
                                 .with(last == null ? Ids.BEFORE_ALL : last.id())
                                 .list(connection, OwnEntry::read);
@@ -80,8 +79,7 @@ class RegisterData implements PersonalData, AccountClosingStep {
     /** Erases the entries. {@link AddressErasure} handles invitations to the account's email. */
     @Override
     public void close(UUID accountId) {
-        List<UUID> ids =
-                new ArrayList<>(primary.call(Sql.of(INVITATIONS).with(accountId, accountId)::ids));
+        List<UUID> ids = new ArrayList<>(Sql.of(INVITATIONS, accountId, accountId).ids(primary));
         ids.add(accountId);
         details.deleteInAllSpaces(ids);
     }

@@ -42,12 +42,12 @@ class TextErasure implements AccountClosingStep {
     }
 
     private static int erase(Connection connection, UUID accountId) throws SQLException {
-        Sql.of(ERASE_MESSAGES).with(accountId).update(connection);
-        Sql.of(ERASE_REASONS).with(accountId).update(connection);
-        deleteResponses(connection, Sql.of(RESPONSES).with(accountId));
+        Sql.of(ERASE_MESSAGES, accountId).update(connection);
+        Sql.of(ERASE_REASONS, accountId).update(connection);
+        deleteResponses(connection, Sql.of(RESPONSES, accountId));
         return deleteResponses(
                 connection,
-                Sql.of(RESPONSES).with(NO_ACCOUNT).add(REGISTRATION, "/api/v1/users/" + accountId));
+                Sql.of(RESPONSES, NO_ACCOUNT).add(REGISTRATION, "/api/v1/users/" + accountId));
     }
 
     /** Selects without locks first, so that it does not wait for requests in progress. */
@@ -59,8 +59,7 @@ class TextErasure implements AccountClosingStep {
                                 new ResponseKey(
                                         Columns.id(row, 1), Columns.id(row, 2), row.getString(3)));
         for (ResponseKey key : keys) {
-            Sql.of(DELETE_RESPONSE)
-                    .with(key.scopeId(), key.callerId(), key.requestKey())
+            Sql.of(DELETE_RESPONSE, key.scopeId(), key.callerId(), key.requestKey())
                     .update(connection);
         }
         return keys.size();

@@ -26,7 +26,7 @@ class DelegationMoveStep implements MembershipMoveStep {
 
     @Override
     public void moveReferences(UUID spaceId, UUID from, UUID to, Instant now) {
-        for (UUID id : primary.call(Sql.of(DELEGATORS).with(spaceId, from, to)::ids)) {
+        for (UUID id : Sql.of(DELEGATORS, spaceId, from, to).ids(primary)) {
             DelegationRepository.Delegator delegator =
                     new DelegationRepository.Delegator(spaceId, id, now);
             for (DelegationSetView set : DelegationSetView.of(delegations.givenBy(delegator))) {

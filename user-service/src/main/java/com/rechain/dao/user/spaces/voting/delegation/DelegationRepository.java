@@ -60,9 +60,9 @@ class DelegationRepository {
         String text = scope.scope().text();
         Object[] key = {delegator.spaceId(), delegator.accountId(), text, delegator.effectiveAt()};
         primary.call(c -> {
-            Sql.of(SET).with(key).with(expiresAt).update(c);
+            Sql.of(SET, key).with(expiresAt).update(c);
             for (Share share : delegates) {
-                Sql.of(PART).with(key).with(share.delegateId(), share.basisPoints()).update(c);
+                Sql.of(PART, key).with(share.delegateId(), share.basisPoints()).update(c);
             }
             return delegates.size();
         });

@@ -72,7 +72,7 @@ public final class DelegationRows {
     /** The delegations from one member, for all scopes. */
     public static List<LiveDelegation> givenBy(
             Connection connection, UUID spaceId, UUID delegatorId, Instant at) throws SQLException {
-        Sql sql = Sql.of(GIVEN_BY).with(at, spaceId, at, delegatorId);
+        Sql sql = Sql.of(GIVEN_BY, at, spaceId, at, delegatorId);
         return live(connection, sql, spaceId, at);
     }
 
@@ -110,21 +110,21 @@ public final class DelegationRows {
     public static List<LiveDelegation> allBetween(
             Connection connection, UUID spaceId, Instant at, UUID after, UUID last)
             throws SQLException {
-        Sql sql = Sql.of(ALL_BETWEEN).with(at, spaceId, at, after, last);
+        Sql sql = Sql.of(ALL_BETWEEN, at, spaceId, at, after, last);
         return live(connection, sql, spaceId, at);
     }
 
     /** Up to {@code limit} members who have ever delegated in a space, by id. */
     public static List<UUID> delegators(Connection connection, UUID spaceId, UUID after, int limit)
             throws SQLException {
-        return Sql.of(DELEGATORS).with(spaceId, after, limit).ids(connection);
+        return Sql.of(DELEGATORS, spaceId, after, limit).ids(connection);
     }
 
     private static Sql within(
             String conditionTemplate, UUID spaceId, Occasion occasion, Instant at) {
         List<Scope> scopes = occasion.scopes();
         String query = LIVE.formatted(conditionTemplate.formatted(placeholders(scopes))) + ORDER;
-        Sql sql = Sql.of(query).with(at, spaceId, at);
+        Sql sql = Sql.of(query, at, spaceId, at);
         scopes.forEach(scope -> sql.with(scope.text()));
         return sql;
     }

@@ -99,8 +99,8 @@ public class ElectorateService {
     }
 
     private ElectorateView page(UUID spaceId, Instant at, UUID after, int limit) {
-        Sql page = Sql.of(PAGE).with(spaceId, after, at, limit, spaceId);
-        List<Entry> scanned = primary.call(c -> page.list(c, ElectorateService::entry));
+        Sql page = Sql.of(PAGE, spaceId, after, at, limit, spaceId);
+        List<Entry> scanned = page.list(primary, ElectorateService::entry);
         List<Entry> voters = scanned.stream().filter(entry -> !entry.weight().isZero()).toList();
         UUID next = scanned.size() < limit ? null : scanned.getLast().userId();
         SqlFunction<ResultSet, ElectorateView> view =
@@ -109,8 +109,7 @@ public class ElectorateService {
                     return new ElectorateView(
                             at, voters, next, scale.decimals(), scale.unit(), row.getBoolean(3));
                 };
-        Sql details = Sql.of(SCALE_AND_DELEGATIONS).with(at, spaceId);
-        return primary.call(c -> details.first(c, view)).orElseThrow();
+        return Sql.of(SCALE_AND_DELEGATIONS, at, spaceId).first(primary, view).orElseThrow();
     }
 
     private static Entry entry(ResultSet row) throws SQLException {

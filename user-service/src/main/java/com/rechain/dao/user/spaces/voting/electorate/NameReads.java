@@ -42,8 +42,8 @@ class NameReads {
 
     /** Leaves out closed accounts, and invitations without a name. */
     List<Name> findNames(UUID spaceId, List<UUID> ids) {
-        return Stream.of(Sql.of(ACCOUNTS), Sql.of(INVITED).with(spaceId))
-                .map(query -> query.add(Sql.marks(ids.size()), ids.toArray()))
+        return Stream.of(Sql.of(ACCOUNTS), Sql.of(INVITED, spaceId))
+                .map(query -> query.inList(ids))
                 .flatMap(query -> reads.read(c -> query.list(c, NameReads::read)).stream())
                 .filter(one -> !one.name().isEmpty())
                 .toList();

@@ -60,10 +60,9 @@ class LastSignInMethodIT {
     void anIdentityAtAProviderThatIsNotConfiguredAnyMoreIsNotEnough() {
         Person ada = comesFromTheProvider();
         SoftAuthenticator.of(ada);
-        primary.call(c ->
-                Sql.of("UPDATE linked_identity SET issuer = ? WHERE account_id = ?")
-                        .with("https://old.example.org", ada.id())
-                        .update(c));
+        Sql.of("UPDATE linked_identity SET issuer = ? WHERE account_id = ?")
+                .with("https://old.example.org", ada.id())
+                .update(primary);
 
         refused(removes(ada, PASSKEYS));
         removes(ada, IDENTITIES).then().statusCode(204);

@@ -72,10 +72,8 @@ class LinkPageIT {
     void anExpiredLinkDoesNothing() {
         Person ada = Person.create();
         String path = mailbox.path(ada.email(), LinkKind.CONFIRM_ADDRESS);
-        primary.call(c ->
-                Sql.of("UPDATE mail_link SET expires_at = ? WHERE address = ?")
-                        .with(Instant.now(), ada.email())
-                        .update(c));
+        Sql.of("UPDATE mail_link SET expires_at = ? WHERE address = ?", Instant.now(), ada.email())
+                .update(primary);
 
         given().get(path).then().statusCode(410);
         Mailbox.press(path).then().statusCode(410);

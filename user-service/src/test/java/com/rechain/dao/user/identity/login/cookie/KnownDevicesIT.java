@@ -97,10 +97,9 @@ class KnownDevicesIT {
     }
 
     private void isOld(Person person) {
-        primary.call(c ->
-                Sql.of("UPDATE account SET created_at = ? WHERE id = ?")
-                        .with(Instant.now().minus(Duration.ofDays(1)), person.id())
-                        .update(c));
+        Sql.of("UPDATE account SET created_at = ? WHERE id = ?")
+                .with(Instant.now().minus(Duration.ofDays(1)), person.id())
+                .update(primary);
     }
 
     private static Response signIn(Person person, String device, String program) {

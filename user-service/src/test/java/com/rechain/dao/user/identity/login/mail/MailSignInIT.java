@@ -134,10 +134,9 @@ class MailSignInIT {
     @Test
     void linkAndCodeExpire() {
         Mail mail = mail();
-        primary.call(c ->
-                Sql.of("UPDATE mail_link SET expires_at = ? WHERE address = ?")
-                        .with(Instant.now().minusSeconds(5), ada.email())
-                        .update(c));
+        Sql.of("UPDATE mail_link SET expires_at = ? WHERE address = ?")
+                .with(Instant.now().minusSeconds(5), ada.email())
+                .update(primary);
 
         byLink(mail.token()).then().statusCode(410).body("state", equalTo("EXPIRED"));
         byCode(ada.email(), mail.code()).then().statusCode(401);
@@ -245,10 +244,9 @@ class MailSignInIT {
 
     @Test
     void aFirstPasswordNeedsARecentSignIn() {
-        primary.call(c ->
-                Sql.of("UPDATE session SET created_at = ? WHERE account_id = ?")
-                        .with(Instant.now().minusSeconds(3600), ada.id())
-                        .update(c));
+        Sql.of("UPDATE session SET created_at = ? WHERE account_id = ?")
+                .with(Instant.now().minusSeconds(3600), ada.id())
+                .update(primary);
 
         choosesPassword(ada, "notes upon the memoir").then().statusCode(403);
     }

@@ -95,10 +95,9 @@ class AuthenticatorAppIT {
         Person ada = Person.create();
         Response begun = ada.asks().post(APP);
         AuthenticatorApp app = new AuthenticatorApp(begun.path("secret"), List.of());
-        primary.call(c ->
-                Sql.of("UPDATE totp SET created_at = ? WHERE account_id = ?")
-                        .with(clock.instant().minus(Duration.ofMinutes(16)), ada.id())
-                        .update(c));
+        Sql.of("UPDATE totp SET created_at = ? WHERE account_id = ?")
+                .with(clock.instant().minus(Duration.ofMinutes(16)), ada.id())
+                .update(primary);
 
         confirms(ada, app.code(0)).then().statusCode(400);
     }
@@ -121,11 +120,9 @@ class AuthenticatorAppIT {
         AuthenticatorApp app = AuthenticatorApp.of(ada);
 
         byte[] stored =
-                primary.call(c ->
-                        Sql.of("SELECT secret FROM totp WHERE account_id = ?")
-                                .with(ada.id())
-                                .first(c, row -> row.getBytes(1))
-                                .orElseThrow());
+                Sql.of("SELECT secret FROM totp WHERE account_id = ?", ada.id())
+                        .first(primary, row -> row.getBytes(1))
+                        .orElseThrow();
 
         assertThat(new BigInteger(1, stored).toString(16))
                 .doesNotContain(new BigInteger(1, app.key()).toString(16));

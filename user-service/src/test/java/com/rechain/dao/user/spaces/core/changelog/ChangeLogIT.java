@@ -159,7 +159,7 @@ class ChangeLogIT {
         String entries =
                 "items.collect { [it.kind, it.userId, it.before, it.after, it.changedBy, it.proposalId] }";
         List<?> logged = log("").extract().path(entries);
-        primary.call(Sql.of("DELETE FROM change_entry WHERE space_id = ?").with(space)::update);
+        Sql.of("DELETE FROM change_entry WHERE space_id = ?", space).update(primary);
 
         String migration =
                 Files.readString(
@@ -167,7 +167,7 @@ class ChangeLogIT {
         for (String statement : migration.strip().split(";", 0)) {
             // Limited to this space, because other tests read theirs.
             String table = statement.split("\nSELECT ", 0)[1].substring(0, 1);
-            primary.call(Sql.of(statement + " AND " + table + ".space_id = ?").with(space)::update);
+            Sql.of(statement + " AND " + table + ".space_id = ?", space).update(primary);
         }
 
         assertThat(logged).hasSize(6).isEqualTo(log("").extract().path(entries));

@@ -34,7 +34,7 @@ class SpaceListingIT {
     void signIn() {
         ada = confirmed();
         operator = PlatformOperator.signedIn();
-        primary.call(Sql.of("UPDATE space_listing SET placement = 0, joined_members = 0")::update);
+        Sql.of("UPDATE space_listing SET placement = 0, joined_members = 0").update(primary);
     }
 
     @Test
@@ -130,10 +130,8 @@ class SpaceListingIT {
 
     private Person confirmed() {
         Person person = Person.create();
-        primary.call(
-                Sql.of("UPDATE account SET email_verified_at = created_at WHERE id = ?")
-                                .with(person.id())
-                        ::update);
+        Sql.of("UPDATE account SET email_verified_at = created_at WHERE id = ?", person.id())
+                .update(primary);
         return person;
     }
 

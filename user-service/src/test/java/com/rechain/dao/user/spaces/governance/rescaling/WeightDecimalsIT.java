@@ -229,10 +229,8 @@ class WeightDecimalsIT {
         Future<Response> sent =
                 QuarkusTransaction.requiringNew()
                         .call(() -> {
-                            primary.call(c ->
-                                    Sql.of("UPDATE space SET weight_decimals = 2 WHERE id = ?")
-                                            .with(space)
-                                            .update(c));
+                            Sql.of("UPDATE space SET weight_decimals = 2 WHERE id = ?", space)
+                                    .update(primary);
                             return untilItWaitsForALock(() ->
                                     ada.asks()
                                             .contentType("text/csv")
@@ -286,8 +284,7 @@ class WeightDecimalsIT {
                 .pollInSameThread()
                 .until(() ->
                         response.isDone()
-                                || primary.call(c -> waiting.first(c, row -> row.getLong(1)))
-                                        .isPresent());
+                                || waiting.first(primary, row -> row.getLong(1)).isPresent());
         return response;
     }
 

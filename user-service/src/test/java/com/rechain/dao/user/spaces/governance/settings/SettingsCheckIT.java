@@ -61,18 +61,15 @@ class SettingsCheckIT {
     }
 
     private long rowsRead() {
-        return primary.call(c ->
-                Sql.of("SHOW SESSION STATUS LIKE 'Handler_read%'")
-                        .list(
-                                c,
-                                row ->
-                                        row.getString(1)
-                                                        .matches(
-                                                                "Handler_read_(key|next|prev|first|rnd)")
-                                                ? row.getLong(2)
-                                                : 0)
-                        .stream()
-                        .mapToLong(Long::longValue)
-                        .sum());
+        return Sql.of("SHOW SESSION STATUS LIKE 'Handler_read%'")
+                .list(
+                        primary,
+                        row ->
+                                row.getString(1).matches("Handler_read_(key|next|prev|first|rnd)")
+                                        ? row.getLong(2)
+                                        : 0)
+                .stream()
+                .mapToLong(Long::longValue)
+                .sum();
     }
 }

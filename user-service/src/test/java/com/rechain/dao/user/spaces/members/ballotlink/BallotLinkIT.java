@@ -195,10 +195,7 @@ class BallotLinkIT {
 
     @Test
     void aSpaceThatAReleasedVersionStoresRequiresASignIn() {
-        primary.call(c ->
-                Sql.of("UPDATE space SET ballot_links = DEFAULT WHERE id = ?")
-                        .with(space)
-                        .update(c));
+        Sql.of("UPDATE space SET ballot_links = DEFAULT WHERE id = ?", space).update(primary);
 
         assertThat(paths(ada)).isEmpty();
     }

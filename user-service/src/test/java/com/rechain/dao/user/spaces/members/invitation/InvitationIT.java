@@ -215,9 +215,8 @@ class InvitationIT {
     /** Moves an invitation into the past. */
     private void expire(String id) {
         Instant past = Instant.parse("2026-01-01T00:00:00Z");
-        primary.call(c ->
-                Sql.of("UPDATE invitation SET sent_at = ?, expires_at = ? WHERE id = ?")
-                        .with(past, past.plusSeconds(3_600), UUID.fromString(id))
-                        .update(c));
+        Sql.of("UPDATE invitation SET sent_at = ?, expires_at = ? WHERE id = ?")
+                .with(past, past.plusSeconds(3_600), UUID.fromString(id))
+                .update(primary);
     }
 }

@@ -134,10 +134,8 @@ class StandingsIT {
                         owner.sends(Map.of("email", address))
                                 .post(SPACE + "/invitations", space)
                                 .path("id"));
-        return primary.call(c ->
-                        Sql.of("SELECT id FROM mail_link WHERE subject_id = ?")
-                                .with(id)
-                                .first(c, row -> Columns.id(row, 1)))
+        return Sql.of("SELECT id FROM mail_link WHERE subject_id = ?", id)
+                .first(primary, row -> Columns.id(row, 1))
                 .orElseThrow();
     }
 

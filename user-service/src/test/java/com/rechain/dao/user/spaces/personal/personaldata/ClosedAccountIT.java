@@ -91,18 +91,14 @@ class ClosedAccountIT {
     }
 
     private void expired(String address, int daysAgo) {
-        primary.call(connection ->
-                Sql.of("UPDATE invitation SET expires_at = ? WHERE mailbox = ?")
-                        .with(Instant.now().minus(Duration.ofDays(daysAgo)), address)
-                        .update(connection));
+        Sql.of("UPDATE invitation SET expires_at = ? WHERE mailbox = ?")
+                .with(Instant.now().minus(Duration.ofDays(daysAgo)), address)
+                .update(primary);
     }
 
     private boolean invited(String address) {
-        return primary.call(connection ->
-                        Sql.of("SELECT id FROM invitation WHERE ? IN (address, invitee_name)")
-                                .with(address)
-                                .first(connection, row -> true))
-                .isPresent();
+        return Sql.of("SELECT id FROM invitation WHERE ? IN (address, invitee_name)", address)
+                .exists(primary);
     }
 
     /** Leaves names and addresses wherever requests can. */

@@ -40,7 +40,7 @@ final class FrozenEntryRows {
 
     /** Deletes up to {@code limit} entries; returns how many were deleted. */
     static int clear(Connection connection, UUID proposalId, int limit) throws SQLException {
-        return Sql.of(CLEAR).with(proposalId, limit).update(connection);
+        return Sql.of(CLEAR, proposalId, limit).update(connection);
     }
 
     static void insert(Connection connection, UUID proposalId, List<Voter> voters)
@@ -86,8 +86,7 @@ final class FrozenEntryRows {
 
     static void setBlock(Connection connection, UUID proposalId, ElectorateBlock block)
             throws SQLException {
-        Sql.of(SET_BLOCK)
-                .with(block.number(), block.hash(), block.time(), proposalId)
+        Sql.of(SET_BLOCK, block.number(), block.hash(), block.time(), proposalId)
                 .update(connection);
     }
 

@@ -58,11 +58,11 @@ final class FrozenFlowRows {
     /** Deletes up to {@code limit} rows of each table; returns the larger number. */
     static int clear(Connection connection, UUID proposalId, int limit) throws SQLException {
         return Math.max(
-                Sql.of(CLEAR).with(proposalId, limit).update(connection),
-                Sql.of(CLEAR_VIA).with(proposalId, limit).update(connection));
+                Sql.of(CLEAR, proposalId, limit).update(connection),
+                Sql.of(CLEAR_VIA, proposalId, limit).update(connection));
     }
 
     static void markDelegated(Connection connection, UUID proposalId) throws SQLException {
-        Sql.of(MARK_DELEGATED).with(proposalId).update(connection);
+        Sql.of(MARK_DELEGATED, proposalId).update(connection);
     }
 }

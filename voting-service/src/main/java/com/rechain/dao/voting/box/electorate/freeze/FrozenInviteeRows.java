@@ -37,10 +37,10 @@ final class FrozenInviteeRows {
 
     /** Deletes up to {@code limit} rows; returns how many were deleted. */
     static int clear(Connection connection, UUID proposalId, int limit) throws SQLException {
-        return Sql.of(CLEAR).with(proposalId, limit).update(connection);
+        return Sql.of(CLEAR, proposalId, limit).update(connection);
     }
 
     static void markHasInvitees(Connection connection, UUID proposalId) throws SQLException {
-        Sql.of(MARK).with(proposalId).update(connection);
+        Sql.of(MARK, proposalId).update(connection);
     }
 }

@@ -83,8 +83,7 @@ public final class InviteeRows {
                         .filter(one -> Boolean.TRUE.equals(one.readdressed()))
                         .map(PeopleApi.JoinedSpace::invitationId)
                         .collect(Collectors.toSet());
-        return Sql.of(BY_INVITATIONS)
-                .with(now)
+        return Sql.of(BY_INVITATIONS, now)
                 .add(
                         " AND box.space_id IN " + placeholders,
                         accepted.stream().map(PeopleApi.JoinedSpace::spaceId).toArray())
@@ -108,8 +107,7 @@ public final class InviteeRows {
      */
     static Map<UUID, UUID> unclaimed(Connection connection, UUID proposalId, Instant now)
             throws SQLException {
-        return Sql.of(UNCLAIMED)
-                .with(proposalId, now)
+        return Sql.of(UNCLAIMED, proposalId, now)
                 .list(connection, row -> Map.entry(Columns.id(row, 1), Columns.id(row, 2)))
                 .stream()
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
@@ -117,8 +115,7 @@ public final class InviteeRows {
 
     static List<UnclaimedInvitee> unclaimedAfter(
             Connection connection, UUID proposalId, UUID after, int limit) throws SQLException {
-        return Sql.of(UNCLAIMED_PAGE)
-                .with(proposalId, after, limit)
+        return Sql.of(UNCLAIMED_PAGE, proposalId, after, limit)
                 .list(
                         connection,
                         row ->
@@ -132,12 +129,11 @@ public final class InviteeRows {
      */
     static boolean claim(Connection connection, Invitee invitee, UUID voterId) throws SQLException {
         UUID proposalId = invitee.proposalId();
-        if (Sql.of(LOCK_BOX_SHARED).with(proposalId).ids(connection).isEmpty()) {
+        if (Sql.of(LOCK_BOX_SHARED, proposalId).ids(connection).isEmpty()) {
             return false;
         }
         List<LockedInvitation> rows =
-                Sql.of(LOCK)
-                        .with(proposalId, invitee.id())
+                Sql.of(LOCK, proposalId, invitee.id())
                         .list(
                                 connection,
                                 row ->
@@ -148,10 +144,10 @@ public final class InviteeRows {
         }
         BigInteger weight = rows.getFirst().weight();
         byte[] leaf = Voter.invitee(invitee.id(), weight).leafHash();
-        if (Sql.of(INSERT_ENTRY).with(proposalId, voterId, weight, leaf).update(connection) == 0) {
+        if (Sql.of(INSERT_ENTRY, proposalId, voterId, weight, leaf).update(connection) == 0) {
             return false;
         }
-        Sql.of(CLAIM).with(voterId, proposalId, invitee.id()).update(connection);
+        Sql.of(CLAIM, voterId, proposalId, invitee.id()).update(connection);
         VoteRecord admitted =
                 new VoteRecord(VoteRecord.Kind.INVITEE_ADMITTED, proposalId)
                         .with("inviteeId", invitee.id())
@@ -165,8 +161,7 @@ public final class InviteeRows {
     /** The id under which a voter was frozen; empty if the voter was a member at the start. */
     public static Optional<UUID> inviteeOf(Connection connection, UUID proposalId, UUID voterId)
             throws SQLException {
-        return Sql.of(INVITEE_ID_OF_VOTER)
-                .with(proposalId, voterId)
+        return Sql.of(INVITEE_ID_OF_VOTER, proposalId, voterId)
                 .first(connection, row -> Columns.id(row, 1));
     }
 }

@@ -51,15 +51,14 @@ public final class ElectorateRows {
 
     /** The decimals and unit of a vote's weights; final once the electorate is READY. */
     public static WeightScale scale(Connection connection, UUID proposalId) throws SQLException {
-        return Sql.of(SCALE)
-                .with(proposalId)
+        return Sql.of(SCALE, proposalId)
                 .first(connection, WeightScale::read)
                 .orElse(WeightScale.PLAIN);
     }
 
     public static Optional<Electorate> find(Connection connection, UUID proposalId)
             throws SQLException {
-        return Sql.of(FIND).with(proposalId).first(connection, ElectorateRows::electorate);
+        return Sql.of(FIND, proposalId).first(connection, ElectorateRows::electorate);
     }
 
     /**
@@ -68,8 +67,7 @@ public final class ElectorateRows {
      */
     public static Optional<Entry> entry(Connection connection, UUID proposalId, UUID voterId)
             throws SQLException {
-        return Sql.of(VOTER)
-                .with(proposalId, voterId)
+        return Sql.of(VOTER, proposalId, voterId)
                 .first(
                         connection,
                         row -> new Entry(voter(row), row.getBoolean(6), row.getInt(7) > 0));
@@ -77,8 +75,7 @@ public final class ElectorateRows {
 
     public static List<ListedVoter> voters(
             Connection connection, UUID proposalId, UUID after, int limit) throws SQLException {
-        return Sql.of(VOTERS)
-                .with(proposalId, after, limit)
+        return Sql.of(VOTERS, proposalId, after, limit)
                 .list(
                         connection,
                         row ->

@@ -91,8 +91,7 @@ public final class RepresentedVoterRows {
                 newVoters.isEmpty()
                         ? CAST_FLOWS
                         : CAST_FLOWS_WITH_NEW_BALLOTS.formatted(Sql.marks(newVoters.size()));
-        return Sql.of(select + flows)
-                .with(newVoters.toArray())
+        return Sql.of(select + flows, newVoters.toArray())
                 .with(box.proposalId())
                 .with(newVoters.toArray());
     }
@@ -103,7 +102,7 @@ public final class RepresentedVoterRows {
      */
     public static Map<UUID, Long> byDelegate(Connection connection, UUID proposalId)
             throws SQLException {
-        return Sql.of(DELEGATE_OF_EACH_DELEGATOR).with(proposalId).ids(connection).stream()
+        return Sql.of(DELEGATE_OF_EACH_DELEGATOR, proposalId).ids(connection).stream()
                 .collect(Collectors.groupingBy(delegate -> delegate, Collectors.counting()));
     }
 

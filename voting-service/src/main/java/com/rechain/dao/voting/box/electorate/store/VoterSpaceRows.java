@@ -17,7 +17,7 @@ public final class VoterSpaceRows {
     /** Adds one or more voters to a space. Must not run in a transaction. */
     public static int add(Connection connection, UUID spaceId, List<UUID> voters)
             throws SQLException {
-        Sql insert = Sql.of(ADD).with(voters.getFirst(), spaceId);
+        Sql insert = Sql.of(ADD, voters.getFirst(), spaceId);
         voters.stream().skip(1).forEach(voter -> insert.add(", (?, ?)", voter, spaceId));
         return insert.update(connection);
     }

@@ -112,8 +112,7 @@ final class BatchLockRows {
     static Entries lockEntries(Connection connection, Collection<BallotKey> keys, String requestKey)
             throws SQLException {
         Entries found = new Entries(new HashMap<>(), new HashMap<>(), new HashMap<>());
-        Sql.of(ENTRIES.formatted(BallotKeyClause.where("entry", "voter_id", keys)))
-                .with(requestKey)
+        Sql.of(ENTRIES.formatted(BallotKeyClause.where("entry", "voter_id", keys)), requestKey)
                 .with(BallotKeyClause.values(keys).toArray())
                 .list(connection, row -> add(row, requestKey, found));
         return found;
@@ -176,8 +175,7 @@ final class BatchLockRows {
 
     /** Whether exactly this ballot was recorded. Its hash is unique because it includes a nonce. */
     static boolean isRecorded(Connection connection, Receipt receipt) throws SQLException {
-        return Sql.of(HASH)
-                .with(receipt.proposalId(), receipt.voterId(), receipt.revision())
+        return Sql.of(HASH, receipt.proposalId(), receipt.voterId(), receipt.revision())
                 .first(connection, row -> receipt.ballotHash().equals(row.getString(1)))
                 .orElse(false);
     }

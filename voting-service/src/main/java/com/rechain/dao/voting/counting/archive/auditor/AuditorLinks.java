@@ -89,22 +89,22 @@ class AuditorLinks {
         Instant expiresAt = nextExpiry();
         AuditScope.Period period = scope.period();
         Sql put =
-                Sql.of(PUT)
-                        .with(scope.id(), hash(secret), expiresAt, scope.spaceId(), scope.kind())
+                Sql.of(PUT, scope.id(), hash(secret), expiresAt, scope.spaceId(), scope.kind())
                         .with(
                                 period == null ? null : period.from(),
                                 period == null ? null : period.until());
-        primary.call(put::update);
+        put.update(primary);
         return new AuditorLinkView(expiresAt, scope.page() + "#" + secret);
     }
 
     void revoke(UUID id) {
-        primary.call(connection -> Sql.of(DELETE_LINK).with(id).update(connection));
+        Sql.of(DELETE_LINK, id).update(primary);
     }
 
     private List<Link> find(String condition, Object value) {
-        Sql query = Sql.of(FIND).with(clock.instant()).add(condition, value);
-        return primary.call(connection -> query.list(connection, AuditorLinks::read));
+        return Sql.of(FIND, clock.instant())
+                .add(condition, value)
+                .list(primary, AuditorLinks::read);
     }
 
     private static Link read(ResultSet row) throws SQLException {

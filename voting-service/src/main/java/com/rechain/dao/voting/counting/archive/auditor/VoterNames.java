@@ -73,7 +73,7 @@ class VoterNames {
     }
 
     private Stream<Person> read(String sql, Box box, UUID after) {
-        Sql query = Sql.of(sql).with(box.proposalId(), after, PAGE + 1);
+        Sql query = Sql.of(sql, box.proposalId(), after, PAGE + 1);
         return reads
                 .read(connection ->
                         query.list(

@@ -1,7 +1,6 @@
 package com.rechain.dao.voting.meeting.desk.journal;
 
 import com.rechain.dao.platform.domain.meeting.MeetingVote;
-import com.rechain.dao.platform.storage.sql.Columns;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.voting.box.meeting.CheckInDeskState;
@@ -34,11 +33,9 @@ public class Latecomers {
         Set<UUID> late = new HashSet<>(desk.present());
         late.removeAll(desk.journal().inAt(vote.openedAt()));
         for (List<UUID> some : late.stream().gather(Gatherers.windowFixed(IDS_AT_ONCE)).toList()) {
-            primary.call(connection ->
-                            Sql.of(IN_ELECTORATE)
-                                    .with(vote.proposalId())
-                                    .add(Sql.marks(some.size()), some.toArray())
-                                    .list(connection, row -> Columns.id(row, 1)))
+            Sql.of(IN_ELECTORATE, vote.proposalId())
+                    .inList(some)
+                    .ids(primary)
                     .forEach(late::remove);
         }
         Map<UUID, UUID> frozen = desk.journal().proxiesAt(vote.openedAt());

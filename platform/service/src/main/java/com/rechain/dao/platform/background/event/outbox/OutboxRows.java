@@ -84,8 +84,7 @@ public final class OutboxRows {
         Object[] aggregates =
                 messages.stream().map(OutboxMessage::aggregateId).distinct().toArray();
         List<Optional<UnsentRow>> rows =
-                Sql.of(SELECT_BY_AGGREGATES.formatted(Sql.marks(aggregates.length)))
-                        .with(aggregates)
+                Sql.of(SELECT_BY_AGGREGATES.formatted(Sql.marks(aggregates.length)), aggregates)
                         .with(messages.size() + 1)
                         .list(
                                 connection,
@@ -108,16 +107,13 @@ public final class OutboxRows {
     }
 
     static boolean hasEvents(Connection connection, int part, int parts) throws SQLException {
-        return Sql.of(SELECT_ANY.formatted(laneCondition(part, parts)))
-                .first(connection, _ -> true)
-                .isPresent();
+        return Sql.of(SELECT_ANY.formatted(laneCondition(part, parts))).exists(connection);
     }
 
     /** The oldest events in this part of the outbox. */
     static List<UnsentRow> oldest(Connection connection, int part, int parts, int limit)
             throws SQLException {
-        return Sql.of(SELECT_OLDEST.formatted(laneCondition(part, parts)))
-                .with(limit)
+        return Sql.of(SELECT_OLDEST.formatted(laneCondition(part, parts)), limit)
                 .list(
                         connection,
                         row -> new UnsentRow(row.getLong(2), row.getInt(3), message(row)));

@@ -218,7 +218,7 @@ final class ShardRelay implements Runnable {
     }
 
     private boolean tryLockLease(Connection connection) throws SQLException {
-        return Sql.of(LOCK_LEASE).with(part).first(connection, _ -> true).isPresent();
+        return Sql.of(LOCK_LEASE, part).exists(connection);
     }
 
     private static double ageSeconds(OutboxMessage message) {

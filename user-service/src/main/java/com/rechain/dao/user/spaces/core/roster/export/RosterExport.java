@@ -31,8 +31,8 @@ class RosterExport {
 
     /** Returns up to {@code limit} entries with ids above {@code after}. */
     RosterView page(UUID spaceId, @Nullable UUID after, int limit) {
-        Sql select = Sql.of(PAGE).with(spaceId, after == null ? Ids.BEFORE_ALL : after, limit);
-        List<Entry> entries = primary.call(c -> select.list(c, RosterExport::entry));
+        Sql select = Sql.of(PAGE, spaceId, after == null ? Ids.BEFORE_ALL : after, limit);
+        List<Entry> entries = select.list(primary, RosterExport::entry);
         return new RosterView(entries, entries.size() < limit ? null : entries.getLast().userId());
     }
 

@@ -81,7 +81,7 @@ public class DirectoryReads {
         Cursor after = cursor == null ? null : Cursor.decode(cursor, 2);
         long score = after == null ? Integer.MAX_VALUE : after.number(0);
         UUID id = after == null ? Ids.BEFORE_ALL : after.uuid(1);
-        return filter.addTo(Sql.of(RANKED).with(score, score, id))
+        return filter.addTo(Sql.of(RANKED, score, score, id))
                 .add(" ORDER BY score DESC, id LIMIT ?", limit);
     }
 

@@ -54,7 +54,7 @@ public class SpaceReads {
     Versioned<Page<SpaceView>> list(
             long minVersion, SpaceFilter filter, int limit, @Nullable String cursor) {
         UUID before = Cursor.before(cursor);
-        Sql list = filter.addTo(Sql.of(LIST).with(before));
+        Sql list = filter.addTo(Sql.of(LIST, before));
         list.add(" ORDER BY id DESC LIMIT ?", limit + 1);
         return reads.read(
                 minVersion,
@@ -85,12 +85,11 @@ public class SpaceReads {
         return switch (key) {
             case SpaceKey.ById(UUID id) ->
                     reads.read(
-                            minVersion,
-                            c -> Sql.of(BY_ID).with(id, viewer).first(c, SpaceReads::view));
+                            minVersion, c -> Sql.of(BY_ID, id, viewer).first(c, SpaceReads::view));
             case SpaceKey.BySlug(String slug) ->
                     reads.read(
                             minVersion,
-                            c -> Sql.of(BY_SLUG).with(slug, viewer).first(c, SpaceReads::view));
+                            c -> Sql.of(BY_SLUG, slug, viewer).first(c, SpaceReads::view));
             case SpaceKey.Invalid() -> new Versioned<>(0, Optional.empty());
         };
     }

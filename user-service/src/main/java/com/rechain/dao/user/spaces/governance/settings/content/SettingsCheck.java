@@ -98,7 +98,8 @@ public class SettingsCheck {
         }
         String why = "Name a quorum. If one ballot should be enough, give it the amount \"0\".";
         FieldError missing = new FieldError("settings.defaultRules.quorum", "required", why);
-        return primary.call(c -> Sql.of(FROM_TEMPLATE).with(spaceId).first(c, _ -> true))
+        return Sql.of(FROM_TEMPLATE, spaceId)
+                .first(primary, _ -> true)
                 .map(_ -> malformed(List.of(missing)));
     }
 
@@ -160,16 +161,15 @@ public class SettingsCheck {
     }
 
     private boolean hasMember(UUID spaceId, SpaceRole role, BigInteger min) {
-        Sql author = Sql.of(AUTHOR).with(spaceId, role, min);
-        return primary.call(c -> author.first(c, _ -> role)).isPresent();
+        return Sql.of(AUTHOR, spaceId, role, min).exists(primary);
     }
 
     /** Counts the members who may sign, stopping at the given maximum. */
     private int signers(UUID spaceId, SpaceRole min, int max) {
         List<SpaceRole> roles = roles(role -> role.isAtLeast(min));
-        Sql signers = Sql.of(SIGNERS.formatted(Sql.marks(roles.size()))).with(spaceId);
+        Sql signers = Sql.of(SIGNERS.formatted(Sql.marks(roles.size())), spaceId);
         roles.forEach(signers::with);
-        return primary.call(c -> signers.with(max).list(c, _ -> 1)).size();
+        return signers.with(max).list(primary, _ -> 1).size();
     }
 
     private static List<SpaceRole> roles(Predicate<SpaceRole> roleFilter) {

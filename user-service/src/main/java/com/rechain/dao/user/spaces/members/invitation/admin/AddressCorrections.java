@@ -122,8 +122,7 @@ class AddressCorrections {
     /** Points an email's ended invitations, and their earlier corrections, at the new one. */
     private static int redirectEndedInvitations(
             Connection connection, Address from, Invitation replacement) throws SQLException {
-        List<UUID> ended =
-                Sql.of(ENDED).with(from.mailbox(), replacement.spaceId()).ids(connection);
+        List<UUID> ended = Sql.of(ENDED, from.mailbox(), replacement.spaceId()).ids(connection);
         if (ended.isEmpty()) {
             return 0;
         }
@@ -132,7 +131,7 @@ class AddressCorrections {
             updated +=
                     Sql.of("UPDATE invitation SET corrected_to = ? WHERE " + column + " IN ")
                             .with(replacement.id())
-                            .add(Sql.marks(ended.size()), ended.toArray())
+                            .inList(ended)
                             .update(connection);
         }
         return updated;

@@ -71,9 +71,8 @@ class InvitationReads {
     private InvitationCounts count(Connection connection, UUID spaceId) throws SQLException {
         Instant now = clock.instant();
         int undelivered =
-                Sql.of(UNDELIVERED).with(spaceId).first(connection, row -> row.getInt(1)).orElse(0);
-        return Sql.of(COUNT)
-                .with(now, now, spaceId)
+                Sql.of(UNDELIVERED, spaceId).first(connection, row -> row.getInt(1)).orElse(0);
+        return Sql.of(COUNT, now, now, spaceId)
                 .first(connection, row -> counts(row, undelivered))
                 .orElseThrow();
     }

@@ -75,7 +75,7 @@ public final class InviteeLookup {
     }
 
     private static Sql select(UUID spaceId, PersonReference.Kind kind, List<String> values) {
-        Sql select = Sql.of(FIND.formatted(kind.column(), Sql.marks(values.size()))).with(spaceId);
+        Sql select = Sql.of(FIND.formatted(kind.column(), Sql.marks(values.size())), spaceId);
         values.forEach(value -> select.with(kind.toParameter(value)));
         return kind == PersonReference.Kind.EMAIL
                 ? select.add(" AND a.email_verified_at IS NOT NULL")

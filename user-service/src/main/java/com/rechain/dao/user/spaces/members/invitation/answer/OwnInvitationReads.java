@@ -65,8 +65,7 @@ public class OwnInvitationReads {
                 accounts.findOwn(accountId).flatMap(AccountView::confirmedMailbox).orElse(null);
         List<OwnInvitationView> rows =
                 reads.read(c ->
-                        Sql.of(WAITING)
-                                .with(clock.instant())
+                        Sql.of(WAITING, clock.instant())
                                 .add(OWN, accountId, mailbox, before, accountId, limit + 1)
                                 .list(c, OwnInvitationReads::view));
         return Page.of(rows, limit, row -> Cursor.encode(row.id()));
@@ -77,8 +76,7 @@ public class OwnInvitationReads {
         return links.read(token)
                 .flatMap(id ->
                         reads.read(c ->
-                                Sql.of(WAITING)
-                                        .with(clock.instant())
+                                Sql.of(WAITING, clock.instant())
                                         .add("i.kind = 'LINK' AND i.id = ?", id)
                                         .first(c, OwnInvitationReads::view)));
     }

@@ -85,7 +85,7 @@ class UnconfirmedAccounts {
     }
 
     private boolean isInASpace(UUID accountId) {
-        return primary.call(c -> Sql.of(ANY_SPACE).with(accountId).first(c, _ -> true)).isPresent();
+        return Sql.of(ANY_SPACE, accountId).exists(primary);
     }
 
     private static boolean isUnconfirmed(AccountView account) {

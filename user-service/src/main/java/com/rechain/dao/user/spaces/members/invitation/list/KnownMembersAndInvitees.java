@@ -42,8 +42,7 @@ final class KnownMembersAndInvitees {
                                 .flatMap(one -> mailbox(one).stream())
                                 .collect(Collectors.toSet()));
         Optional<String> editorMailbox =
-                Sql.of(EMAIL_OF_ACCOUNT)
-                        .with(editor.accountId())
+                Sql.of(EMAIL_OF_ACCOUNT, editor.accountId())
                         .first(connection, row -> row.getString(1))
                         .flatMap(EmailAddress::parse)
                         .map(EmailAddress::mailbox);

@@ -39,9 +39,8 @@ class ListTotals {
     ListPreview.WeightChange beforeAndAfter(
             SpaceView space, PeopleList list, List<RowView> rows, Weight defaultWeight) {
         HeadcountAndWeight members = weights.total(space.id());
-        Sql select = Sql.of(INVITED).with(defaultWeight.value(), space.id(), clock.instant());
-        HeadcountAndWeight invited =
-                primary.call(c -> select.first(c, HeadcountAndWeight::read)).orElseThrow();
+        Sql select = Sql.of(INVITED, defaultWeight.value(), space.id(), clock.instant());
+        HeadcountAndWeight invited = select.first(primary, HeadcountAndWeight::read).orElseThrow();
         BigInteger before = InviteeLine.scaled(members.weight().add(invited.weight()), list, space);
         BigInteger after = before;
         for (RowView row : rows) {

@@ -190,9 +190,7 @@ class ListUpdates {
         Map<UUID, MemberDetails> newDetails = new HashMap<>();
         for (Update one : updates) {
             if (one.view().userId() == null) {
-                one.after("name")
-                        .ifPresent(
-                                name -> primary.call(Sql.of(RENAME).with(name, one.id())::update));
+                one.after("name").ifPresent(name -> Sql.of(RENAME, name, one.id()).update(primary));
             } else {
                 one.after("name").ifPresent(name -> addressless.rename(editor, one.id(), name));
                 one.after("weight")

@@ -79,9 +79,9 @@ class MembershipMoves implements AccountClosingStep, PersonalData {
         Weight weight = changes.weight(spaceId, from, now);
         steps.forEach(step -> step.moveReferences(spaceId, from, accountId, now));
         details.moveTo(List.of(from), accountId);
-        primary.call(Sql.of(MOVE_INVITATIONS).with(accountId, from)::update);
+        Sql.of(MOVE_INVITATIONS, accountId, from).update(primary);
         members.readdress(spaceId, from, null, now);
-        primary.call(Sql.of(SET_SUCCESSOR).with(accountId, from)::update);
+        Sql.of(SET_SUCCESSOR, accountId, from).update(primary);
         roster.exclude(
                 spaceId,
                 from,
@@ -110,8 +110,9 @@ class MembershipMoves implements AccountClosingStep, PersonalData {
 
     @Override
     public void close(UUID accountId) {
-        primary.call(Sql.of(PREDECESSOR_ACCOUNTS).with(accountId, Ids.BEFORE_ALL)::ids)
+        Sql.of(PREDECESSOR_ACCOUNTS, accountId, Ids.BEFORE_ALL)
+                .ids(primary)
                 .forEach(accounts::close);
-        primary.call(Sql.of(CLEAR_SUCCESSOR).with(accountId)::update);
+        Sql.of(CLEAR_SUCCESSOR, accountId).update(primary);
     }
 }

@@ -213,8 +213,7 @@ public class MembershipTakeovers implements MembershipsByEmail {
                 .isPresent()) {
             return new Attempt.Refused(forAnotherMember());
         }
-        boolean isUnused =
-                !primary.call(Sql.of(UNUSED).with(accountId, spaceId, spaceId)::ids).isEmpty();
+        boolean isUnused = !Sql.of(UNUSED, accountId, spaceId, spaceId).ids(primary).isEmpty();
         Optional<Problem> obstacle =
                 isUnused ? Optional.empty() : obstacle(found, invitation, accountId);
         if (obstacle.isPresent()) {
@@ -279,10 +278,10 @@ public class MembershipTakeovers implements MembershipsByEmail {
      * and joined before confirming it. A member who changes to that address later may be a partner.
      */
     private boolean isDuplicate(Membership own, Invitation invitation) {
-        Sql registered = Sql.of(REGISTERED_WITH).with(own.accountId(), own.spaceId());
+        Sql registered = Sql.of(REGISTERED_WITH, own.accountId(), own.spaceId());
         return own.role() == SpaceRole.MEMBER
                 && own.joinedAt().isAfter(invitation.createdAt())
-                && primary.call(c -> registered.list(c, row -> row.getString(1))).stream()
+                && registered.list(primary, row -> row.getString(1)).stream()
                         .flatMap(address -> EmailAddress.parse(address).stream())
                         .anyMatch(address ->
                                 invitation.invitee() instanceof Invitee.Address to

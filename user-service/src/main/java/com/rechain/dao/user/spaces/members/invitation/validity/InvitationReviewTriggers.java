@@ -38,15 +38,15 @@ class InvitationReviewTriggers
     @Override
     public void review(UUID spaceId, UUID accountId) {
         review.reviewPeople(spaceId, List.of(new Invitee.Account(accountId)));
-        Sql sent = Sql.of(SENT).with(accountId).add(" AND space_id = ?", spaceId);
-        review.endIfSenderLostRole(
-                spaceId, primary.call(c -> sent.list(c, InvitationRows::invitation)));
+        Sql sent = Sql.of(SENT, accountId).add(" AND space_id = ?", spaceId);
+        review.endIfSenderLostRole(spaceId, sent.list(primary, InvitationRows::invitation));
     }
 
     /** Takes no roster lock: the account is already locked, and that order could deadlock. */
     @Override
     public void confirmed(UUID accountId, EmailAddress address) {
-        primary.call(Sql.of(SPACES).with(address.mailbox())::ids)
+        Sql.of(SPACES, address.mailbox())
+                .ids(primary)
                 .forEach(spaceId ->
                         review.reviewPeople(spaceId, List.of(new Invitee.Account(accountId))));
     }
@@ -59,8 +59,7 @@ class InvitationReviewTriggers
     @Override
     public void suspend(UUID accountId) {
         invitations.end(
-                primary.call(
-                        c -> Sql.of(SENT).with(accountId).list(c, row -> Columns.id(row, "id"))),
+                Sql.of(SENT, accountId).list(primary, row -> Columns.id(row, "id")),
                 InvitationEnding.revoked(InvitationEndReason.SENDER_LOST_ROLE));
     }
 }

@@ -41,7 +41,7 @@ class InvitationSweep {
 
     @Scheduled(every = "6h", delayed = "1m")
     void sweep() {
-        primary.call(Sql.of(SPACES).with(clock.instant())::ids).forEach(this::sweep);
+        Sql.of(SPACES, clock.instant()).ids(primary).forEach(this::sweep);
     }
 
     /** Works in batches, so that the roster is locked only briefly. */
@@ -57,10 +57,8 @@ class InvitationSweep {
                 .call(() -> {
                     ledger.lockExisting(spaceId);
                     List<Invitation> batch =
-                            primary.call(c ->
-                                    Sql.of(NEXT)
-                                            .with(spaceId, after, BATCH_SIZE)
-                                            .list(c, InvitationRows::invitation));
+                            Sql.of(NEXT, spaceId, after, BATCH_SIZE)
+                                    .list(primary, InvitationRows::invitation);
                     review.endInvalidAndKeepValid(spaceId, batch);
                     return batch;
                 });

@@ -93,9 +93,7 @@ public record InvitationValidityQueries(Connection connection, UUID spaceId) {
     public Map<String, InvitedPerson> lastRespondents(Set<String> mailboxes) throws SQLException {
         List<Answer> answers =
                 selectInBatches(
-                        Sql.of(ANSWERED).with(spaceId),
-                        mailboxes,
-                        InvitationValidityQueries::answer);
+                        Sql.of(ANSWERED, spaceId), mailboxes, InvitationValidityQueries::answer);
         answers.sort(Comparator.comparing(Answer::at));
         Map<Invitee, InvitedPerson> people = people(answers.stream().map(Answer::by).toList());
         Map<String, InvitedPerson> last = new HashMap<>();
@@ -124,7 +122,7 @@ public record InvitationValidityQueries(Connection connection, UUID spaceId) {
         // Erased addresses are empty. Those invitations do not belong to one person.
         byKey.remove("");
         byKey.remove(null);
-        Sql select = Sql.of(UNANSWERED.formatted(column)).with(spaceId);
+        Sql select = Sql.of(UNANSWERED.formatted(column), spaceId);
         for (Invitation one : selectInBatches(select, byKey.keySet(), InvitationRows::invitation)) {
             InvitedPerson person =
                     Objects.requireNonNull(
@@ -139,7 +137,7 @@ public record InvitationValidityQueries(Connection connection, UUID spaceId) {
         Set<UUID> ids = invitations.stream().map(Invitation::invitedBy).collect(Collectors.toSet());
         Map<UUID, InvitationSender> accounts = new HashMap<>();
         selectInBatches(
-                        Sql.of(SENDERS).with(spaceId),
+                        Sql.of(SENDERS, spaceId),
                         ids,
                         row -> Map.entry(Columns.id(row, "id"), sender(row)))
                 .forEach(one -> accounts.put(one.getKey(), one.getValue()));
@@ -148,7 +146,7 @@ public record InvitationValidityQueries(Connection connection, UUID spaceId) {
 
     private List<InvitedPerson> people(String column, Set<?> values) throws SQLException {
         return selectInBatches(
-                Sql.of(PEOPLE.formatted(column)).with(spaceId, spaceId),
+                Sql.of(PEOPLE.formatted(column), spaceId, spaceId),
                 values,
                 InvitationValidityQueries::person);
     }
@@ -159,11 +157,7 @@ public record InvitationValidityQueries(Connection connection, UUID spaceId) {
         List<T> rows = new ArrayList<>();
         for (int from = 0; from < all.length; from += BATCH) {
             Object[] batch = Arrays.copyOfRange(all, from, Math.min(all.length, from + BATCH));
-            rows.addAll(
-                    Sql.of("")
-                            .add(select)
-                            .add(Sql.marks(batch.length), batch)
-                            .list(connection, mapper));
+            rows.addAll(Sql.of("").add(select).inList(batch).list(connection, mapper));
         }
         return rows;
     }

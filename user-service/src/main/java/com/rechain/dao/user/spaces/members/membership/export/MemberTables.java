@@ -88,11 +88,11 @@ class MemberTables {
             names.add("unit");
         }
         boolean withDetails =
-                withAddresses && !reads.read(Sql.of(ANY_DETAILS).with(spaceId)::ids).isEmpty();
+                withAddresses && !reads.read(Sql.of(ANY_DETAILS, spaceId)::ids).isEmpty();
         if (withDetails) {
             names.addAll(List.of("memberNumber", "postalAddress"));
         }
-        boolean withWallets = !reads.read(Sql.of(ANY_WALLET).with(spaceId)::ids).isEmpty();
+        boolean withWallets = !reads.read(Sql.of(ANY_WALLET, spaceId)::ids).isEmpty();
         if (withWallets) {
             names.add("wallet");
         }
@@ -136,9 +136,7 @@ class MemberTables {
 
     private List<Member> page(UUID spaceId, UUID after) {
         return reads.read(connection ->
-                Sql.of(READ)
-                        .with(spaceId, after, PAGE_SIZE)
-                        .list(connection, MemberTables::member));
+                Sql.of(READ, spaceId, after, PAGE_SIZE).list(connection, MemberTables::member));
     }
 
     private static Member member(ResultSet row) throws SQLException {

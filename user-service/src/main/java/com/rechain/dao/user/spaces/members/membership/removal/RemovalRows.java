@@ -43,14 +43,13 @@ final class RemovalRows {
 
     static int lift(Connection connection, UUID spaceId, UUID accountId, UUID editorId, Instant now)
             throws SQLException {
-        return Sql.of(LIFT).with(now, editorId, spaceId, accountId).update(connection);
+        return Sql.of(LIFT, now, editorId, spaceId, accountId).update(connection);
     }
 
     /** The ban of an account, if there is one now. */
     static Optional<BanView> find(Connection connection, UUID spaceId, UUID accountId)
             throws SQLException {
-        return Sql.of(BANS)
-                .with(spaceId)
+        return Sql.of(BANS, spaceId)
                 .add("r.account_id = ? ORDER BY r.id DESC LIMIT 1", accountId)
                 .first(connection, row -> ban(row).view());
     }
@@ -58,8 +57,7 @@ final class RemovalRows {
     /** Up to {@code limit} bans with ids above {@code after}, oldest first. */
     static List<Ban> list(Connection connection, UUID spaceId, UUID after, int limit)
             throws SQLException {
-        return Sql.of(BANS)
-                .with(spaceId)
+        return Sql.of(BANS, spaceId)
                 .add("r.id > ? ORDER BY r.id LIMIT ?", after, limit)
                 .list(connection, RemovalRows::ban);
     }

@@ -50,7 +50,7 @@ final class DelegateRankingRows {
 
     /** Whether a member of the space has ever delegated for exactly this scope. */
     static boolean isUsed(Connection connection, UUID spaceId, Scope scope) throws SQLException {
-        return Sql.of(IS_USED).with(spaceId, scope.text()).first(connection, _ -> true).isPresent();
+        return Sql.of(IS_USED, spaceId, scope.text()).exists(connection);
     }
 
     /**

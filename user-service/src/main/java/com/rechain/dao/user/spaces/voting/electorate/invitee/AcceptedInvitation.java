@@ -91,10 +91,9 @@ record AcceptedInvitation(
                 BulkCalls.of(
                         values.toList(),
                         some ->
-                                primary.call(c ->
-                                        Sql.of(ENDED.formatted(column))
-                                                .add(Sql.marks(some.size()), some.toArray())
-                                                .list(c, AcceptedInvitation::endedRow)));
+                                Sql.of(ENDED.formatted(column))
+                                        .inList(some)
+                                        .list(primary, AcceptedInvitation::endedRow));
         return rows.stream().flatMap(List::stream);
     }
 

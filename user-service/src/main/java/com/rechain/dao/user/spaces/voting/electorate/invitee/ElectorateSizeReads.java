@@ -33,10 +33,7 @@ public class ElectorateSizeReads implements ElectorateSizes {
     public ElectorateSizeView size(SpaceView space) {
         return reads.read(c -> {
             List<EligibleInvitee> invitees = OpenInvitations.at(c, space.id(), clock.instant());
-            return Sql.of(MEMBERS)
-                    .with(space.id())
-                    .first(c, row -> view(row, invitees))
-                    .orElseThrow();
+            return Sql.of(MEMBERS, space.id()).first(c, row -> view(row, invitees)).orElseThrow();
         });
     }
 

@@ -112,9 +112,8 @@ public class InviteeContacts {
     private static List<Invited> invited(InvitationValidityQueries facts, List<UUID> ids)
             throws SQLException {
         List<Map.Entry<UUID, Invitation>> frozen =
-                Sql.of(FROZEN)
-                        .with(facts.spaceId())
-                        .add(Sql.marks(ids.size()), ids.toArray())
+                Sql.of(FROZEN, facts.spaceId())
+                        .inList(ids)
                         .list(
                                 facts.connection(),
                                 row ->
@@ -137,12 +136,9 @@ public class InviteeContacts {
     }
 
     private Map<UUID, OpenLink> links(Object[] invitationIds) {
-        Sql select =
-                Sql.of(LINKS)
-                        .with(clock.instant())
-                        .add(Sql.marks(invitationIds.length), invitationIds);
+        Sql select = Sql.of(LINKS, clock.instant()).inList(invitationIds);
         Map<UUID, OpenLink> links = new HashMap<>();
-        primary.call(c -> select.list(c, InviteeContacts::link))
+        select.list(primary, InviteeContacts::link)
                 .forEach(link -> links.put(link.invitationId(), link));
         return links;
     }

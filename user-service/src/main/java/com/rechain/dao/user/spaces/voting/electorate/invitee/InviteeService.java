@@ -84,10 +84,7 @@ public class InviteeService {
     /** The personal invitations that present members have accepted after {@code since}. */
     List<Acceptance> acceptances(UUID spaceId, Instant since) {
         List<AcceptedInvitation> accepted =
-                primary.call(c ->
-                        Sql.of(ACCEPTED)
-                                .with(spaceId, since, since)
-                                .list(c, AcceptedInvitation::read));
+                Sql.of(ACCEPTED, spaceId, since, since).list(primary, AcceptedInvitation::read);
         Function<AcceptedInvitation, Stream<Claim>> claims =
                 AcceptedInvitation.loadClaims(primary, accepted);
         return accepted.stream()
@@ -104,7 +101,7 @@ public class InviteeService {
 
     List<JoinedSpace> memberships(UUID accountId) {
         List<MembershipRow> rows =
-                primary.call(c -> Sql.of(MEMBERSHIPS).with(accountId).list(c, MembershipRow::read));
+                Sql.of(MEMBERSHIPS, accountId).list(primary, MembershipRow::read);
         Function<AcceptedInvitation, Stream<Claim>> claims =
                 AcceptedInvitation.loadClaims(
                         primary,

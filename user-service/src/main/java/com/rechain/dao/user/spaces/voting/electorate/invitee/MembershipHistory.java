@@ -39,9 +39,8 @@ record MembershipHistory(
         Map<UUID, MembershipHistory> found = new HashMap<>();
         for (int from = 0; from < all.size(); from += BATCH) {
             List<UUID> batch = all.subList(from, Math.min(all.size(), from + BATCH));
-            Sql.of(FIND)
-                    .with(spaceId)
-                    .add(Sql.marks(batch.size()), batch.toArray())
+            Sql.of(FIND, spaceId)
+                    .inList(batch)
                     .forEach(
                             connection, row -> found.put(Columns.id(row, "account_id"), read(row)));
         }

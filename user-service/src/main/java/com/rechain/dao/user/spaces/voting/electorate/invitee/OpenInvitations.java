@@ -50,8 +50,7 @@ final class OpenInvitations {
     /** The invitees at {@code at}, without members and without people who cannot accept. */
     static List<EligibleInvitee> at(Connection connection, UUID spaceId, Instant at)
             throws SQLException {
-        List<Row> rows =
-                Sql.of(OPEN).with(spaceId, at, at, at).list(connection, OpenInvitations::row);
+        List<Row> rows = Sql.of(OPEN, spaceId, at, at, at).list(connection, OpenInvitations::row);
         Map<UUID, UUID> accounts = accounts(connection, spaceId, rows);
         Map<UUID, MembershipHistory> known =
                 MembershipHistory.findAll(connection, spaceId, Set.copyOf(accounts.values()));

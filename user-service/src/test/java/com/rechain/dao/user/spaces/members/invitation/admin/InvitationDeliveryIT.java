@@ -122,11 +122,9 @@ class InvitationDeliveryIT {
                 .body("items.mailProblem", contains("REFUSED"))
                 .body("counts.undelivered", equalTo(1));
 
-        primary.call(c ->
-                Sql.of(
-                                "UPDATE invitation SET sent_at = sent_at - INTERVAL 1 HOUR WHERE space_id = ?")
-                        .with(space)
-                        .update(c));
+        Sql.of("UPDATE invitation SET sent_at = sent_at - INTERVAL 1 HOUR WHERE space_id = ?")
+                .with(space)
+                .update(primary);
         owner.asks()
                 .post(INVITATIONS + "/{invitation}/resend", space, id)
                 .then()

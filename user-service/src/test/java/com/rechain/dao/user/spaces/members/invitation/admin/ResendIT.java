@@ -140,27 +140,25 @@ class ResendIT {
 
     /** Moves all invitations of the space into the past. */
     private void moveBack(String minutes) {
-        primary.call(c ->
-                Sql.of(
-                                """
-                                UPDATE invitation SET sent_at = sent_at - INTERVAL %1$s MINUTE,
-                                    expires_at = expires_at - INTERVAL %1$s MINUTE
-                                WHERE space_id = ?\
-                                """
-                                        .formatted(minutes))
-                        .with(space)
-                        .update(c));
+        Sql.of(
+                        """
+                        UPDATE invitation SET sent_at = sent_at - INTERVAL %1$s MINUTE,
+                            expires_at = expires_at - INTERVAL %1$s MINUTE
+                        WHERE space_id = ?\
+                        """
+                                .formatted(minutes))
+                .with(space)
+                .update(primary);
     }
 
     private void doubleMails(UUID invitation) {
-        primary.call(c ->
-                Sql.of(
-                                """
-                                INSERT INTO mail_link (id, kind, address, subject_id, created_at, expires_at)
-                                SELECT RANDOM_BYTES(16), kind, address, subject_id, created_at, expires_at
-                                FROM mail_link WHERE subject_id = ?\
-                                """)
-                        .with(invitation)
-                        .update(c));
+        Sql.of(
+                        """
+                        INSERT INTO mail_link (id, kind, address, subject_id, created_at, expires_at)
+                        SELECT RANDOM_BYTES(16), kind, address, subject_id, created_at, expires_at
+                        FROM mail_link WHERE subject_id = ?\
+                        """)
+                .with(invitation)
+                .update(primary);
     }
 }

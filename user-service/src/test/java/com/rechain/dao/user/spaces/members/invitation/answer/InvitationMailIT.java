@@ -351,10 +351,9 @@ class InvitationMailIT {
 
     private void changeAddress(Person person) {
         String other = Person.newHandle() + "@example.org";
-        primary.call(c ->
-                Sql.of("UPDATE account SET email = ?, email_key = ? WHERE id = ?")
-                        .with(other, other, person.id())
-                        .update(c));
+        Sql.of("UPDATE account SET email = ?, email_key = ? WHERE id = ?")
+                .with(other, other, person.id())
+                .update(primary);
     }
 
     private static void invites(Person owner, UUID space, String email) {

@@ -63,7 +63,7 @@ final class RealSpace {
 
     /** The invitations of the guest, oldest first. */
     List<Invitation> invitations() {
-        return stage.list(Sql.of(INVITATIONS).with(id, guest.id()), InvitationRows::invitation);
+        return stage.list(Sql.of(INVITATIONS, id, guest.id()), InvitationRows::invitation);
     }
 
     /** The role of the guest; empty if they are no member. */

@@ -110,11 +110,11 @@ class Stage {
     }
 
     void update(String sql, Object... values) {
-        primary.call(c -> Sql.of(sql).with(values).update(c));
+        Sql.of(sql, values).update(primary);
     }
 
     <T> List<T> list(Sql select, SqlFunction<ResultSet, T> form) {
-        return primary.call(c -> select.list(c, form));
+        return select.list(primary, form);
     }
 
     private static HttpRequest.Builder request(String path) {

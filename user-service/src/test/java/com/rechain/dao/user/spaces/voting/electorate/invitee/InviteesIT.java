@@ -38,10 +38,8 @@ class InviteesIT extends InviteesFixture {
                 .then()
                 .statusCode(204);
         UUID expired = UUID.fromString(invite(Map.of("email", anAddress())));
-        primary.call(c ->
-                Sql.of("UPDATE invitation SET expires_at = created_at WHERE id = ?")
-                        .with(expired)
-                        .update(c));
+        Sql.of("UPDATE invitation SET expires_at = created_at WHERE id = ?", expired)
+                .update(primary);
         Instant start = now();
         invite(Map.of("email", anAddress()));
 

@@ -45,8 +45,7 @@ public final class LeaseRows {
      */
     public static List<FreezeLease> due(Connection connection, FreezeQueue lane, Instant now)
             throws SQLException {
-        return Sql.of(DUE)
-                .with(now, now, lane == FreezeQueue.HOLDERS, BATCH_SIZE)
+        return Sql.of(DUE, now, now, lane == FreezeQueue.HOLDERS, BATCH_SIZE)
                 .list(
                         connection,
                         row ->
@@ -61,7 +60,7 @@ public final class LeaseRows {
 
     /** A query that returns a row if {@link #due} would return a lease. */
     public static List<Sql> anyDue(FreezeQueue lane, Instant now) {
-        return List.of(Sql.of(ANY_DUE).with(now, now, lane == FreezeQueue.HOLDERS));
+        return List.of(Sql.of(ANY_DUE, now, now, lane == FreezeQueue.HOLDERS));
     }
 
     /** Takes a lease; returns false if another instance was quicker. */
@@ -85,7 +84,7 @@ public final class LeaseRows {
      * @throws LeaseLostException if the lease is lost
      */
     static void renew(Connection connection, FreezeLease lease, Instant until) throws SQLException {
-        if (Sql.of(RENEW).with(until, lease.proposalId(), lease.owner()).update(connection) != 1) {
+        if (Sql.of(RENEW, until, lease.proposalId(), lease.owner()).update(connection) != 1) {
             throw new LeaseLostException(lease.proposalId());
         }
     }
@@ -96,8 +95,7 @@ public final class LeaseRows {
             Instant nextAttempt,
             @Nullable WaitingFor reason)
             throws SQLException {
-        return Sql.of(RELEASE)
-                .with(nextAttempt, reason, lease.proposalId(), lease.owner())
+        return Sql.of(RELEASE, nextAttempt, reason, lease.proposalId(), lease.owner())
                 .update(connection);
     }
 }
