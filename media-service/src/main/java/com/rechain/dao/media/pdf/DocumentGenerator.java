@@ -79,14 +79,9 @@ class DocumentGenerator {
                 || request.texts().mapToLong(String::length).sum() > MAX_CHARACTERS
                 || request.qrCodes() > MAX_QR_CODES
                 || request.pictures().size() > MAX_PICTURES) {
-            throw new ProblemException(
-                    PlatformProblem.PAYLOAD_TOO_LARGE.with(
-                            "A document may have %d blocks and cells, %d characters, %d QR codes and %d pictures. Split it."
-                                    .formatted(
-                                            MAX_TEXTS,
-                                            MAX_CHARACTERS,
-                                            MAX_QR_CODES,
-                                            MAX_PICTURES)));
+            throw PlatformProblem.PAYLOAD_TOO_LARGE.exception(
+                    "A document may have %d blocks and cells, %d characters, %d QR codes and %d pictures. Split it."
+                            .formatted(MAX_TEXTS, MAX_CHARACTERS, MAX_QR_CODES, MAX_PICTURES));
         }
     }
 

@@ -7,7 +7,6 @@ import com.rechain.dao.media.storage.file.ReadableFile;
 import com.rechain.dao.media.storage.store.FileStore.StoredFile;
 import com.rechain.dao.platform.file.FileKey;
 import com.rechain.dao.platform.problem.PlatformProblem;
-import com.rechain.dao.platform.problem.ProblemException;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.io.IOException;
 import java.util.HashMap;
@@ -66,10 +65,9 @@ class PdfPictures {
 
     private static void requireWithinLimit(long bytes) {
         if (bytes > MAX_MEGABYTES * 1_000_000L) {
-            throw new ProblemException(
-                    PlatformProblem.PAYLOAD_TOO_LARGE.with(
-                            "The pictures of a document may have %d MB. Split it."
-                                    .formatted(MAX_MEGABYTES)));
+            throw PlatformProblem.PAYLOAD_TOO_LARGE.exception(
+                    "The pictures of a document may have %d MB. Split it."
+                            .formatted(MAX_MEGABYTES));
         }
     }
 }

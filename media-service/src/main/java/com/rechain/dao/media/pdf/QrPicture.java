@@ -6,7 +6,6 @@ import com.google.zxing.WriterException;
 import com.google.zxing.common.BitMatrix;
 import com.google.zxing.qrcode.QRCodeWriter;
 import com.rechain.dao.platform.problem.PlatformProblem;
-import com.rechain.dao.platform.problem.ProblemException;
 import java.awt.image.BufferedImage;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -61,9 +60,8 @@ final class QrPicture {
                                     EncodeHintType.ERROR_CORRECTION,
                                     "M"));
         } catch (WriterException | IllegalArgumentException _) {
-            throw new ProblemException(
-                    PlatformProblem.MALFORMED_REQUEST.with(
-                            "The address of a QR code is empty or too long."));
+            throw PlatformProblem.MALFORMED_REQUEST.exception(
+                    "The address of a QR code is empty or too long.");
         }
     }
 }

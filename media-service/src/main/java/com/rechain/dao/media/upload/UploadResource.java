@@ -12,7 +12,6 @@ import com.rechain.dao.platform.http.Created;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.openapi.Problems;
-import com.rechain.dao.platform.problem.FieldError;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.problem.Problem;
 import io.quarkus.security.Authenticated;
@@ -168,10 +167,9 @@ public class UploadResource {
             receiver.skip(body);
             return ProblemResponses.of(
                     PlatformProblem.malformed(
-                            new FieldError(
-                                    UploadHeaders.LENGTH,
-                                    "required",
-                                    "An upload in parts begins with the length of the whole file.")));
+                            UploadHeaders.LENGTH,
+                            "required",
+                            "An upload in parts begins with the length of the whole file."));
         }
         PartialUpload upload = partialUploads.begin(userId, spaceId, name, length);
         return switch (partialUploads.append(upload, 0, body)) {
@@ -194,11 +192,10 @@ public class UploadResource {
     static Response tooLong(long length) {
         return ProblemResponses.of(
                 PlatformProblem.malformed(
-                        new FieldError(
-                                UploadHeaders.LENGTH,
-                                "length",
-                                "The file was said to have %d bytes, and more have arrived."
-                                        .formatted(length))));
+                        UploadHeaders.LENGTH,
+                        "length",
+                        "The file was said to have %d bytes, and more have arrived."
+                                .formatted(length)));
     }
 
     /** The response to the request that has completed a file. */

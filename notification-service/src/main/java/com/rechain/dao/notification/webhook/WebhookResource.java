@@ -4,6 +4,7 @@ import com.rechain.dao.notification.NotificationProblem;
 import com.rechain.dao.platform.cache.response.EntityTag;
 import com.rechain.dao.platform.http.CacheControlValues;
 import com.rechain.dao.platform.http.Created;
+import com.rechain.dao.platform.http.Ok;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.openapi.Problems;
@@ -62,10 +63,7 @@ public class WebhookResource {
     @APIResponseSchema(value = WebhookList.class, responseDescription = "All webhooks")
     public Response list(@PathParam("spaceId") UUID spaceId) {
         return refusal(spaceId)
-                .orElseGet(() ->
-                        Response.ok(new WebhookList(webhooks.listOfSpace(spaceId)))
-                                .header(HttpHeaders.CACHE_CONTROL, CacheControlValues.NO_STORE)
-                                .build());
+                .orElseGet(() -> Ok.privateNoStore(new WebhookList(webhooks.listOfSpace(spaceId))));
     }
 
     @POST

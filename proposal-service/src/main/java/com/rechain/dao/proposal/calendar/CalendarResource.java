@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.rechain.dao.platform.domain.space.SpaceRole;
 import com.rechain.dao.platform.http.CacheControlValues;
 import com.rechain.dao.platform.http.Etags;
+import com.rechain.dao.platform.http.Ok;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.openapi.FileResponse;
@@ -133,13 +134,11 @@ public class CalendarResource {
         return permissions
                 .admit(spaceId, userId, SpaceRole.MEMBER)
                 .whenAdmitted(_ ->
-                        Response.ok(
-                                        new CalendarAddressView(
-                                                spaceId,
-                                                "/api/v1/proposals/calendar/"
-                                                        + addresses.renew(spaceId, userId)))
-                                .header(HttpHeaders.CACHE_CONTROL, CacheControlValues.NO_STORE)
-                                .build());
+                        Ok.privateNoStore(
+                                new CalendarAddressView(
+                                        spaceId,
+                                        "/api/v1/proposals/calendar/"
+                                                + addresses.renew(spaceId, userId))));
     }
 
     private Response calendar(UUID spaceId, SpaceAccess granted, @Nullable String ifNoneMatch) {

@@ -4,7 +4,7 @@ import com.rechain.dao.platform.cache.response.ConditionalResponses;
 import com.rechain.dao.platform.cache.response.PageParts;
 import com.rechain.dao.platform.cache.response.PreparedResponse;
 import com.rechain.dao.platform.domain.space.SpaceRole;
-import com.rechain.dao.platform.http.CacheControlValues;
+import com.rechain.dao.platform.http.Ok;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.openapi.Problems;
@@ -120,12 +120,7 @@ public class CommentResource {
             return AccessResponses.whenVisible(
                     proposals.findVisible(id, viewer),
                     id,
-                    _ ->
-                            Response.ok(reads.page(id, size, cursor))
-                                    .header(
-                                            HttpHeaders.CACHE_CONTROL,
-                                            CacheControlValues.FOR_THE_CALLER)
-                                    .build());
+                    _ -> Ok.forTheCaller(reads.page(id, size, cursor)));
         }
         return AccessResponses.whenVisible(
                 access.ofSpace(space.get(), viewer),

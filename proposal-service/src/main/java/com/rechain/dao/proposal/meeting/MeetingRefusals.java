@@ -49,10 +49,7 @@ public final class MeetingRefusals {
     }
 
     public static ProblemException invalid(String field, String rule, String message) {
-        return new ProblemException(
-                PlatformProblem.MALFORMED_REQUEST
-                        .with("`" + field + "`: " + message)
-                        .because(field, rule, message));
+        return new ProblemException(PlatformProblem.malformed(field, rule, message));
     }
 
     public static <T> T required(String field, @Nullable T value) {
@@ -85,9 +82,8 @@ public final class MeetingRefusals {
     }
 
     public static ProblemException noMeeting(UUID id) {
-        return new ProblemException(
-                PlatformProblem.NOT_FOUND.with(
-                        "There is no meeting " + id + ", or you may not see it."));
+        return PlatformProblem.NOT_FOUND.exception(
+                "There is no meeting " + id + ", or you may not see it.");
     }
 
     /** Prefixes the errors' field names with the path of a nested part of the request. */

@@ -6,6 +6,7 @@ import com.rechain.dao.platform.cache.response.ConditionalResponses;
 import com.rechain.dao.platform.cache.response.PageParts;
 import com.rechain.dao.platform.cache.response.PreparedResponse;
 import com.rechain.dao.platform.http.CacheControlValues;
+import com.rechain.dao.platform.http.Ok;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.paging.Page;
 import com.rechain.dao.platform.http.paging.PageLimit;
@@ -245,9 +246,7 @@ public class ProposalReadResource {
                 row -> {
                     Page<VersionView> page =
                             versions.page(row, caller.userId().orElse(null), size, cursor);
-                    return Response.ok(page)
-                            .header(HttpHeaders.CACHE_CONTROL, CacheControlValues.FOR_THE_CALLER)
-                            .build();
+                    return Ok.forTheCaller(page);
                 });
     }
 

@@ -1,6 +1,5 @@
 package com.rechain.dao.user.chain;
 
-import com.rechain.dao.platform.problem.FieldError;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.problem.ProblemException;
 import com.rechain.dao.tally.chain.Address;
@@ -81,10 +80,7 @@ public final class ChainAddresses {
             case Parsed.Refused<Address>(List<Fault> faults) ->
                     throw new ProblemException(
                             PlatformProblem.malformed(
-                                    new FieldError(
-                                            field,
-                                            faults.getFirst().rule(),
-                                            faults.getFirst().message())));
+                                    field, faults.getFirst().rule(), faults.getFirst().message()));
         };
     }
 }

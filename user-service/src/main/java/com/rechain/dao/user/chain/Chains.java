@@ -1,6 +1,5 @@
 package com.rechain.dao.user.chain;
 
-import com.rechain.dao.platform.problem.FieldError;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.problem.ProblemException;
 import com.rechain.dao.tally.chain.node.ChainProbe;
@@ -46,8 +45,7 @@ public class Chains {
     public Chain require(long id, String field) {
         return find(id).orElseThrow(() ->
                 new ProblemException(
-                        PlatformProblem.malformed(
-                                new FieldError(field, "chain", unknownChainMessage(id)))));
+                        PlatformProblem.malformed(field, "chain", unknownChainMessage(id))));
     }
 
     private String unknownChainMessage(long id) {

@@ -1,5 +1,6 @@
 package com.rechain.dao.user.operator;
 
+import com.rechain.dao.platform.http.Ok;
 import com.rechain.dao.platform.http.paging.PageLimit;
 import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.user.shared.audit.AuditEntry;
@@ -8,7 +9,6 @@ import com.rechain.dao.user.shared.audit.AuditKind;
 import com.rechain.dao.user.shared.audit.AuditLog;
 import com.rechain.dao.user.shared.web.EnumParameters;
 import com.rechain.dao.user.shared.web.Instants;
-import com.rechain.dao.user.shared.web.NoStoreResponses;
 import io.quarkus.security.Authenticated;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.ws.rs.GET;
@@ -81,7 +81,7 @@ public class AuditLogResource {
                         EnumParameters.of("kind", kind, AuditKind.values()),
                         instant("from", from),
                         instant("until", until));
-        return NoStoreResponses.okPrivate(log.list(filter, PageLimit.of(limit), cursor));
+        return Ok.privateNoStore(log.list(filter, PageLimit.of(limit), cursor));
     }
 
     private static @Nullable Instant instant(String name, @Nullable String text) {

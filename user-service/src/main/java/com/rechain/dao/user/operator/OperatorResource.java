@@ -1,5 +1,6 @@
 package com.rechain.dao.user.operator;
 
+import com.rechain.dao.platform.http.Ok;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.problem.PlatformProblem;
@@ -11,7 +12,6 @@ import com.rechain.dao.user.operator.OperatorOutcome.NamedByConfiguration;
 import com.rechain.dao.user.operator.OperatorOutcome.NotAllowed;
 import com.rechain.dao.user.operator.OperatorOutcome.TooManyOperators;
 import com.rechain.dao.user.operator.OperatorOutcome.UnknownUser;
-import com.rechain.dao.user.shared.web.NoStoreResponses;
 import com.rechain.dao.user.shared.web.NotFound;
 import com.rechain.dao.user.shared.web.UserProblem;
 import io.quarkus.security.Authenticated;
@@ -61,7 +61,7 @@ public class OperatorResource {
     @APIResponseSchema(OperatorList.class)
     public Response list() {
         access.require();
-        return NoStoreResponses.okPrivate(new OperatorList(operators.list()));
+        return Ok.privateNoStore(new OperatorList(operators.list()));
     }
 
     @PUT

@@ -1,10 +1,10 @@
 package com.rechain.dao.voting.casting;
 
+import com.rechain.dao.platform.http.Ok;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.tally.json.Parsed;
 import com.rechain.dao.voting.box.access.BoxAccess;
-import com.rechain.dao.voting.box.access.UncachedResponses;
 import com.rechain.dao.voting.casting.stored.BallotReads;
 import com.rechain.dao.voting.casting.stored.MyBallot;
 import io.quarkus.security.Authenticated;
@@ -64,7 +64,7 @@ public class BallotResource {
                 proposalId,
                 box ->
                         reads.findOwn(box, voterId)
-                                .map(UncachedResponses::ok)
+                                .map(Ok::privateNoStore)
                                 .orElseGet(responses::noBallot));
     }
 

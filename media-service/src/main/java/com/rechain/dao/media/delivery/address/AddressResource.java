@@ -1,6 +1,6 @@
 package com.rechain.dao.media.delivery.address;
 
-import com.rechain.dao.platform.http.CacheControlValues;
+import com.rechain.dao.platform.http.Ok;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.openapi.Problems;
 import io.quarkus.security.Authenticated;
@@ -10,7 +10,6 @@ import jakarta.validation.constraints.NotNull;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import org.eclipse.microprofile.openapi.annotations.Operation;
@@ -44,8 +43,6 @@ public class AddressResource {
             responseDescription = "The addresses, in the order of the request")
     @Problems("membership-unknown")
     public Response addresses(@NotNull @Valid AddressesRequest request) {
-        return Response.ok(addresses.findUrls(request.keys(), caller.require().userId()))
-                .header(HttpHeaders.CACHE_CONTROL, CacheControlValues.NO_STORE)
-                .build();
+        return Ok.privateNoStore(addresses.findUrls(request.keys(), caller.require().userId()));
     }
 }

@@ -114,9 +114,8 @@ public class BodyReceiver {
     }
 
     private ProblemException tooSlow() {
-        return new ProblemException(
-                PlatformProblem.REQUEST_TIMEOUT.with(
-                        "The file did not arrive within %d seconds. Send it in parts, and continue where it stopped."
-                                .formatted(timeout.toSeconds())));
+        return PlatformProblem.REQUEST_TIMEOUT.exception(
+                "The file did not arrive within %d seconds. Send it in parts, and continue where it stopped."
+                        .formatted(timeout.toSeconds()));
     }
 }

@@ -2,7 +2,7 @@ package com.rechain.dao.notification.mail.queue;
 
 import com.rechain.dao.platform.domain.userservice.OperatorLookup;
 import com.rechain.dao.platform.domain.userservice.UserServiceClient;
-import com.rechain.dao.platform.http.CacheControlValues;
+import com.rechain.dao.platform.http.Ok;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.openapi.Problems;
@@ -12,7 +12,6 @@ import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import org.eclipse.microprofile.openapi.annotations.Operation;
@@ -50,10 +49,7 @@ public class MailQueueResource {
                         ? OperatorLookup.NO_OPERATOR
                         : users.operator(caller.require().userId());
         return switch (lookup) {
-            case OPERATOR ->
-                    Response.ok(queue.state())
-                            .header(HttpHeaders.CACHE_CONTROL, CacheControlValues.NO_STORE)
-                            .build();
+            case OPERATOR -> Ok.privateNoStore(queue.state());
             case NO_OPERATOR ->
                     ProblemResponses.of(
                             PlatformProblem.FORBIDDEN.with(

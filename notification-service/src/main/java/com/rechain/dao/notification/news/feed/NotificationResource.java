@@ -1,6 +1,6 @@
 package com.rechain.dao.notification.news.feed;
 
-import com.rechain.dao.platform.http.CacheControlValues;
+import com.rechain.dao.platform.http.Ok;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.paging.PageLimit;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
@@ -14,7 +14,6 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.UUID;
@@ -65,9 +64,7 @@ public class NotificationResource {
         boolean unreadOnly = Boolean.TRUE.equals(unread);
         String after = cursor == null || cursor.isEmpty() ? null : cursor;
         UUID me = caller.require().userId();
-        return Response.ok(reads.page(me, unreadOnly, PageLimit.of(limit), after))
-                .header(HttpHeaders.CACHE_CONTROL, CacheControlValues.NO_STORE)
-                .build();
+        return Ok.privateNoStore(reads.page(me, unreadOnly, PageLimit.of(limit), after));
     }
 
     @POST

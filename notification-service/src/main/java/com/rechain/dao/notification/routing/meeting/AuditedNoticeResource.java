@@ -2,7 +2,7 @@ package com.rechain.dao.notification.routing.meeting;
 
 import com.rechain.dao.notification.facts.client.AuditorLinkApi;
 import com.rechain.dao.notification.mail.meeting.NoticeDeliveryView;
-import com.rechain.dao.platform.http.CacheControlValues;
+import com.rechain.dao.platform.http.Ok;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.problem.PlatformProblem;
@@ -13,7 +13,6 @@ import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
@@ -55,9 +54,7 @@ public class AuditedNoticeResource {
                     PlatformProblem.NOT_FOUND.with(
                             "This auditor's link has ended, is not complete, or does not cover this."));
         }
-        return Response.ok(mailings.noticeDelivery(id).withUnreached(List.of()))
-                .header(HttpHeaders.CACHE_CONTROL, CacheControlValues.NO_STORE)
-                .build();
+        return Ok.privateNoStore(mailings.noticeDelivery(id).withUnreached(List.of()));
     }
 
     private boolean covers(String secret, UUID meetingId) {

@@ -5,7 +5,7 @@ import com.rechain.dao.notification.mail.meeting.NoticeDeliveryView;
 import com.rechain.dao.platform.domain.meeting.Meeting;
 import com.rechain.dao.platform.domain.meeting.MeetingState;
 import com.rechain.dao.platform.domain.proposalservice.MeetingsApi;
-import com.rechain.dao.platform.http.CacheControlValues;
+import com.rechain.dao.platform.http.Ok;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.openapi.Problems;
@@ -19,7 +19,6 @@ import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
@@ -86,12 +85,10 @@ public class NoticeDeliveryResource {
                                 || admins.refusal(meeting.spaceId(), userId, FORBIDDEN, NOT_FOUND)
                                         .isEmpty());
         NoticeDeliveryView delivery = mailings.noticeDelivery(id);
-        return Response.ok(
-                        seesPeople
-                                ? newcomers.addTo(delivery, meeting)
-                                : delivery.withUnreached(List.of()))
-                .header(HttpHeaders.CACHE_CONTROL, CacheControlValues.NO_STORE)
-                .build();
+        return Ok.privateNoStore(
+                seesPeople
+                        ? newcomers.addTo(delivery, meeting)
+                        : delivery.withUnreached(List.of()));
     }
 
     private Optional<Meeting> find(UUID id) {

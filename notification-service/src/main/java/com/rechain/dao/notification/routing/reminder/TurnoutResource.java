@@ -4,7 +4,7 @@ import com.rechain.dao.notification.facts.client.AdminCheck;
 import com.rechain.dao.notification.facts.copy.KnownProposal;
 import com.rechain.dao.notification.routing.announcement.RemindOutcome;
 import com.rechain.dao.notification.routing.announcement.Reminders;
-import com.rechain.dao.platform.http.CacheControlValues;
+import com.rechain.dao.platform.http.Ok;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.paging.PageLimit;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
@@ -18,7 +18,6 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.Response;
 import java.time.Duration;
 import java.util.Optional;
@@ -132,10 +131,7 @@ public class TurnoutResource {
     }
 
     private static Response okOrNotBegun(Optional<?> view) {
-        return view.map(found ->
-                        Response.ok(found)
-                                .header(HttpHeaders.CACHE_CONTROL, CacheControlValues.NO_STORE)
-                                .build())
+        return view.map(found -> Ok.privateNoStore(found))
                 .orElseGet(() ->
                         ProblemResponses.of(
                                 PlatformProblem.STATE_CONFLICT.with("Voting has not begun.")));

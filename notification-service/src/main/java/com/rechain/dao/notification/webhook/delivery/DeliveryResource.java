@@ -2,7 +2,7 @@ package com.rechain.dao.notification.webhook.delivery;
 
 import com.rechain.dao.notification.webhook.WebhookAccess;
 import com.rechain.dao.notification.webhook.Webhooks;
-import com.rechain.dao.platform.http.CacheControlValues;
+import com.rechain.dao.platform.http.Ok;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.paging.PageLimit;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
@@ -15,7 +15,6 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.Response;
 import java.util.Optional;
 import java.util.UUID;
@@ -73,9 +72,7 @@ public class DeliveryResource {
         String after = cursor == null || cursor.isEmpty() ? null : cursor;
         return refusal(spaceId, webhookId)
                 .orElseGet(() ->
-                        Response.ok(deliveries.page(webhookId, PageLimit.of(limit), after))
-                                .header(HttpHeaders.CACHE_CONTROL, CacheControlValues.NO_STORE)
-                                .build());
+                        Ok.privateNoStore(deliveries.page(webhookId, PageLimit.of(limit), after)));
     }
 
     @POST

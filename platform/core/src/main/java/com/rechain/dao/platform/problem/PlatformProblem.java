@@ -40,6 +40,10 @@ public enum PlatformProblem implements ProblemType {
                 .because(List.of(error));
     }
 
+    public static Problem malformed(String field, String rule, String message) {
+        return malformed(new FieldError(field, rule, message));
+    }
+
     @Override
     public int status() {
         return status;

@@ -27,4 +27,9 @@ public interface ProblemType {
     default Problem with(String detail) {
         return Problem.of(this, detail);
     }
+
+    /** An exception that carries a problem of this type; see {@link #with}. */
+    default ProblemException exception(String detail) {
+        return new ProblemException(with(detail));
+    }
 }

@@ -1,7 +1,7 @@
 package com.rechain.dao.proposal.comment.editing;
 
 import com.rechain.dao.platform.domain.space.SpaceRole;
-import com.rechain.dao.platform.http.CacheControlValues;
+import com.rechain.dao.platform.http.Ok;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.openapi.Problems;
@@ -141,8 +141,6 @@ public class CommentEditResource {
                     PlatformProblem.FORBIDDEN.with(
                             "Only moderators can read a comment that is hidden or was taken down."));
         }
-        return Response.ok(new HistoryView(comment.id(), history.revisions()))
-                .header(HttpHeaders.CACHE_CONTROL, CacheControlValues.FOR_THE_CALLER)
-                .build();
+        return Ok.forTheCaller(new HistoryView(comment.id(), history.revisions()));
     }
 }

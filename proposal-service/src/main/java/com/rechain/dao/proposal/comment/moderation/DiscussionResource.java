@@ -1,7 +1,7 @@
 package com.rechain.dao.proposal.comment.moderation;
 
 import com.rechain.dao.platform.cache.Invalidations;
-import com.rechain.dao.platform.http.CacheControlValues;
+import com.rechain.dao.platform.http.Ok;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.openapi.Problems;
@@ -22,7 +22,6 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
@@ -70,14 +69,7 @@ public class DiscussionResource {
     @APIResponseSchema(value = DiscussionView.class, responseDescription = "The discussion")
     public Response discussion(@PathParam("id") UUID id) {
         return access.whenVisible(
-                id,
-                caller.userId().orElse(null),
-                _ ->
-                        Response.ok(discussions.find(id))
-                                .header(
-                                        HttpHeaders.CACHE_CONTROL,
-                                        CacheControlValues.FOR_THE_CALLER)
-                                .build());
+                id, caller.userId().orElse(null), _ -> Ok.forTheCaller(discussions.find(id)));
     }
 
     @POST

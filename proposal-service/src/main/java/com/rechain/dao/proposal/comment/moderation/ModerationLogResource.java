@@ -1,6 +1,6 @@
 package com.rechain.dao.proposal.comment.moderation;
 
-import com.rechain.dao.platform.http.CacheControlValues;
+import com.rechain.dao.platform.http.Ok;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.openapi.Problems;
@@ -15,7 +15,6 @@ import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.UUID;
@@ -61,10 +60,7 @@ public class ModerationLogResource {
             return RequiredSpace.missing();
         }
         return switch (access.ofSpace(spaceId, caller.userId().orElse(null))) {
-            case OPEN, MEMBERS ->
-                    Response.ok(log.page(spaceId, size, cursor))
-                            .header(HttpHeaders.CACHE_CONTROL, CacheControlValues.FOR_THE_CALLER)
-                            .build();
+            case OPEN, MEMBERS -> Ok.forTheCaller(log.page(spaceId, size, cursor));
             case HIDDEN ->
                     ProblemResponses.of(
                             PlatformProblem.NOT_FOUND.with(

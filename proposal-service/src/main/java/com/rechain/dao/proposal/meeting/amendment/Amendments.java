@@ -13,7 +13,6 @@ import com.rechain.dao.platform.domain.meeting.MeetingText;
 import com.rechain.dao.platform.domain.meeting.MeetingVote;
 import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.platform.problem.PlatformProblem;
-import com.rechain.dao.platform.problem.ProblemException;
 import com.rechain.dao.proposal.ProposalProblem;
 import com.rechain.dao.proposal.meeting.MeetingChange;
 import com.rechain.dao.proposal.meeting.MeetingLimits;
@@ -230,9 +229,8 @@ public final class Amendments {
         return change.meeting()
                 .amendment(id)
                 .orElseThrow(() ->
-                        new ProblemException(
-                                PlatformProblem.NOT_FOUND.with(
-                                        "The meeting has no amendment " + id + ".")));
+                        PlatformProblem.NOT_FOUND.exception(
+                                "The meeting has no amendment " + id + "."));
     }
 
     private MeetingItem itemOf(MeetingAmendment amendment) {

@@ -185,11 +185,10 @@ public final class RuleCompletion {
         return switch (RuleAmounts.inRules(rules).convert(from, to)) {
             case RuleAmounts.Conversion.Converted(JsonNode json) -> json;
             case RuleAmounts.Conversion.Unfit(String field) ->
-                    throw new ProblemException(
-                            ProposalProblem.WEIGHTS_DO_NOT_FIT.with(
-                                    "`"
-                                            + field
-                                            + "`: the decimals of the space have changed, and cannot hold this amount."));
+                    throw ProposalProblem.WEIGHTS_DO_NOT_FIT.exception(
+                            "`"
+                                    + field
+                                    + "`: the decimals of the space have changed, and cannot hold this amount.");
         };
     }
 }

@@ -6,7 +6,7 @@ import com.rechain.dao.platform.domain.meeting.Meeting;
 import com.rechain.dao.platform.domain.member.Memberships;
 import com.rechain.dao.platform.domain.space.SpaceRole;
 import com.rechain.dao.platform.domain.userservice.PeopleApi;
-import com.rechain.dao.platform.http.CacheControlValues;
+import com.rechain.dao.platform.http.Ok;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.paging.Cursor;
 import com.rechain.dao.platform.http.paging.Page;
@@ -114,9 +114,7 @@ public class MeetingReadResource {
                     mine != null && mine
                             ? mine(spaceId, before)
                             : ofSpace(MeetingRefusals.required("spaceId", spaceId), before);
-            return Response.ok(Page.of(rows, size, last -> Cursor.encode(last.id())))
-                    .header(HttpHeaders.CACHE_CONTROL, CacheControlValues.FOR_THE_CALLER)
-                    .build();
+            return Ok.forTheCaller(Page.of(rows, size, last -> Cursor.encode(last.id())));
         });
     }
 

@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.rechain.dao.platform.problem.PlatformProblem;
-import com.rechain.dao.platform.problem.ProblemException;
 import com.rechain.dao.proposal.proposal.content.ProposalContent;
 import com.rechain.dao.proposal.proposal.content.Wording;
 import com.rechain.dao.tally.json.StrictJson;
@@ -33,9 +32,8 @@ public class ContentPatch {
      */
     public ProposalContent apply(JsonNode patch, Wording wording) throws JsonProcessingException {
         if (!(patch instanceof ObjectNode changes)) {
-            throw new ProblemException(
-                    PlatformProblem.MALFORMED_REQUEST.with(
-                            "The request body must be a JSON object with the fields to change."));
+            throw PlatformProblem.MALFORMED_REQUEST.exception(
+                    "The request body must be a JSON object with the fields to change.");
         }
         ObjectNode whole = json.valueToTree(contentOf(wording));
         for (Map.Entry<String, JsonNode> change : changes.properties()) {

@@ -5,7 +5,6 @@ import com.rechain.dao.platform.http.internal.InternalOnly;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.platform.problem.PlatformProblem;
-import com.rechain.dao.platform.problem.ProblemException;
 import com.rechain.dao.tally.json.Fault;
 import com.rechain.dao.tally.json.Parsed;
 import com.rechain.dao.tally.rules.TokenRule;
@@ -107,7 +106,7 @@ public class InternalReadingResource {
     private static TokenRule rule(JsonNode json) {
         Parsed<TokenRule> rule = TokenRule.parse(json);
         if (rule instanceof Parsed.Refused<TokenRule>(List<Fault> faults)) {
-            throw new ProblemException(PlatformProblem.MALFORMED_REQUEST.with("token: " + faults));
+            throw PlatformProblem.MALFORMED_REQUEST.exception("token: " + faults);
         }
         return rule.orElseThrow();
     }

@@ -1,7 +1,6 @@
 package com.rechain.dao.user.chain.listing;
 
 import com.rechain.dao.platform.problem.PlatformProblem;
-import com.rechain.dao.platform.problem.ProblemException;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.tally.chain.Address;
 import com.rechain.dao.tally.chain.WalletId;
@@ -123,9 +122,7 @@ class VoteListingService {
 
     private Token token(TokenRule rule) {
         return primary.call(c -> TokenRows.find(c, rule))
-                .orElseThrow(() ->
-                        new ProblemException(
-                                PlatformProblem.NOT_FOUND.with("No space has this token.")));
+                .orElseThrow(() -> PlatformProblem.NOT_FOUND.exception("No space has this token."));
     }
 
     /** Block times are whole seconds, so votes in the same second share a reading. */

@@ -1,6 +1,5 @@
 package com.rechain.dao.user.chain.token;
 
-import com.rechain.dao.platform.problem.FieldError;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.problem.Problem;
 import com.rechain.dao.tally.rules.TokenRule;
@@ -29,7 +28,7 @@ public enum TokenDelegation {
         return this == TOKEN && !token.facts().delegates()
                 ? Optional.of(
                         PlatformProblem.malformed(
-                                new FieldError(field, "delegates", UNSUPPORTED + " Choose NONE.")))
+                                field, "delegates", UNSUPPORTED + " Choose NONE."))
                 : Optional.empty();
     }
 }

@@ -5,7 +5,6 @@ import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.problem.PlatformProblem;
-import com.rechain.dao.platform.problem.ProblemException;
 import com.rechain.dao.user.chain.Chain;
 import com.rechain.dao.user.chain.ChainAddresses;
 import com.rechain.dao.user.chain.Chains;
@@ -111,9 +110,8 @@ public class ChainResource {
     private Chain chain(long id) {
         return chains.find(id)
                 .orElseThrow(() ->
-                        new ProblemException(
-                                PlatformProblem.NOT_FOUND.with(
-                                        "This platform does not read chain %d. See /api/v1/chains."
-                                                .formatted(id))));
+                        PlatformProblem.NOT_FOUND.exception(
+                                "This platform does not read chain %d. See /api/v1/chains."
+                                        .formatted(id)));
     }
 }

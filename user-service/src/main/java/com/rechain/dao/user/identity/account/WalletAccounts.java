@@ -45,10 +45,9 @@ public class WalletAccounts {
      */
     public static void refuseWalletCaller(Caller caller) {
         if (WalletView.isWalletId(caller.userId())) {
-            throw new ProblemException(
-                    UserProblem.WALLET_ONLY.with(
-                            "It has no password, passkey, second factor, provider or token for programs. To get mails, use"
-                                    + " PUT /api/v1/users/me/email/notifications."));
+            throw UserProblem.WALLET_ONLY.exception(
+                    "It has no password, passkey, second factor, provider or token for programs. To get mails, use"
+                            + " PUT /api/v1/users/me/email/notifications.");
         }
     }
 

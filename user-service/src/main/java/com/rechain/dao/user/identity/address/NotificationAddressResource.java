@@ -4,7 +4,6 @@ import com.rechain.dao.platform.http.auth.Caller;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.problem.PlatformProblem;
-import com.rechain.dao.platform.problem.ProblemException;
 import com.rechain.dao.user.identity.account.lookup.WalletView;
 import com.rechain.dao.user.identity.login.throttle.MailThrottle;
 import com.rechain.dao.user.identity.secondfactor.proof.RecentSignIn;
@@ -106,14 +105,12 @@ public class NotificationAddressResource {
     private UUID requireRecentWalletSignIn() {
         Caller me = caller.require();
         if (!WalletView.isWalletId(me.userId())) {
-            throw new ProblemException(
-                    PlatformProblem.STATE_CONFLICT.with(
-                            "Your account has no wallet. Change its address by PUT /api/v1/users/me/email."));
+            throw PlatformProblem.STATE_CONFLICT.exception(
+                    "Your account has no wallet. Change its address by PUT /api/v1/users/me/email.");
         }
         if (!recentSignIn.isRecent(me)) {
-            throw new ProblemException(
-                    UserProblem.RECENT_SIGN_IN_REQUIRED.with(
-                            "Sign in with your wallet again. Then you have ten minutes."));
+            throw UserProblem.RECENT_SIGN_IN_REQUIRED.exception(
+                    "Sign in with your wallet again. Then you have ten minutes.");
         }
         return me.userId();
     }

@@ -1,9 +1,9 @@
 package com.rechain.dao.user.identity.link;
 
+import com.rechain.dao.platform.http.Ok;
 import com.rechain.dao.platform.http.internal.InternalOnly;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.problem.PlatformProblem;
-import com.rechain.dao.user.shared.web.NoStoreResponses;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotNull;
@@ -39,7 +39,7 @@ public class InternalLinkResource {
 
     @POST
     public Response links(@NotNull @Valid LinksRequest request) {
-        return NoStoreResponses.ok(new LinksView(links.find(request.ids())));
+        return Ok.noStore(new LinksView(links.find(request.ids())));
     }
 
     /** A POST, so that no cache and no access log keeps the token. It changes nothing. */
@@ -47,7 +47,7 @@ public class InternalLinkResource {
     @Path("/{id}")
     public Response link(@PathParam("id") UUID id) {
         return Optional.ofNullable(links.find(List.of(id)).get(id))
-                .map(NoStoreResponses::ok)
+                .map(Ok::noStore)
                 .orElseGet(() ->
                         ProblemResponses.of(
                                 PlatformProblem.NOT_FOUND.with("There is no such link.")));

@@ -1,12 +1,12 @@
 package com.rechain.dao.user.identity.passkey;
 
+import com.rechain.dao.platform.http.Ok;
 import com.rechain.dao.platform.http.auth.Caller;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.user.identity.passkey.browser.CreationOptions;
 import com.rechain.dao.user.identity.passkey.verification.RelyingParty;
 import com.rechain.dao.user.identity.secondfactor.proof.RecentSignIn;
-import com.rechain.dao.user.shared.web.NoStoreResponses;
 import io.quarkus.security.Authenticated;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.ws.rs.POST;
@@ -47,9 +47,7 @@ public class PasskeyOptionsResource {
     public Response options() {
         Caller me = caller.require();
         return recentSignIn.mayChangeSignInMethods(me)
-                ? passkeys.options(me)
-                        .map(NoStoreResponses::ok)
-                        .orElseGet(RelyingParty::unavailableResponse)
+                ? passkeys.options(me).map(Ok::noStore).orElseGet(RelyingParty::unavailableResponse)
                 : RecentSignIn.signInRequiredResponse();
     }
 }

@@ -1,6 +1,7 @@
 package com.rechain.dao.user.identity.passkey;
 
 import com.rechain.dao.platform.http.Created;
+import com.rechain.dao.platform.http.Ok;
 import com.rechain.dao.platform.http.auth.Caller;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
@@ -13,7 +14,6 @@ import com.rechain.dao.user.identity.credential.method.RemovalOutcome.Unknown;
 import com.rechain.dao.user.identity.passkey.verification.RelyingParty;
 import com.rechain.dao.user.identity.secondfactor.proof.RecentSignIn;
 import com.rechain.dao.user.shared.text.PlainText;
-import com.rechain.dao.user.shared.web.NoStoreResponses;
 import com.rechain.dao.user.shared.web.UserProblem;
 import io.quarkus.security.Authenticated;
 import io.smallrye.common.annotation.RunOnVirtualThread;
@@ -76,7 +76,7 @@ public class PasskeyResource {
     @Operation(operationId = "listPasskeys", summary = "My passkeys, newest first")
     @APIResponseSchema(PasskeyList.class)
     public Response list() {
-        return NoStoreResponses.ok(new PasskeyList(passkeys.list(caller.require().userId())));
+        return Ok.noStore(new PasskeyList(passkeys.list(caller.require().userId())));
     }
 
     @POST
@@ -126,7 +126,7 @@ public class PasskeyResource {
     @Problems("not-found: no passkey of mine")
     public Response rename(@PathParam("id") UUID id, @NotNull @Valid RenamePasskeyRequest request) {
         return passkeys.rename(caller.require().userId(), id, request.name())
-                .map(NoStoreResponses::ok)
+                .map(Ok::noStore)
                 .orElseGet(PasskeyResource::unknown);
     }
 

@@ -1,8 +1,8 @@
 package com.rechain.dao.user.identity.programtoken;
 
+import com.rechain.dao.platform.http.Ok;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.openapi.Problems;
-import com.rechain.dao.user.shared.web.NoStoreResponses;
 import com.rechain.dao.user.shared.web.UserProblem;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.validation.Valid;
@@ -58,7 +58,7 @@ public class TokenExchangeResource {
     public Response exchange(@NotNull @Valid ProgramTokenRequest request) {
         return ProgramSecret.parse(request.token())
                 .flatMap(exchange::issueAccessToken)
-                .map(NoStoreResponses::ok)
+                .map(Ok::noStore)
                 .orElseGet(() ->
                         ProblemResponses.of(
                                 UserProblem.INVALID_PROGRAM_TOKEN.with(

@@ -1,11 +1,11 @@
 package com.rechain.dao.user.identity.recovery;
 
+import com.rechain.dao.platform.http.Ok;
 import com.rechain.dao.platform.http.auth.Caller;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.user.identity.secondfactor.proof.RecentSignIn;
-import com.rechain.dao.user.shared.web.NoStoreResponses;
 import io.quarkus.security.Authenticated;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.validation.Valid;
@@ -63,7 +63,7 @@ public class FirstPasswordResource {
     @Operation(operationId = "passwordState", summary = "Whether I have a password")
     @APIResponseSchema(PasswordState.class)
     public Response state() {
-        return NoStoreResponses.ok(new PasswordState(passwords.exists(caller.require().userId())));
+        return Ok.noStore(new PasswordState(passwords.exists(caller.require().userId())));
     }
 
     @POST

@@ -1,11 +1,11 @@
 package com.rechain.dao.user.identity.secondfactor;
 
+import com.rechain.dao.platform.http.Ok;
 import com.rechain.dao.platform.http.auth.Caller;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.user.identity.secondfactor.proof.RecentSignIn;
-import com.rechain.dao.user.shared.web.NoStoreResponses;
 import com.rechain.dao.user.shared.web.UserProblem;
 import io.quarkus.security.Authenticated;
 import io.smallrye.common.annotation.RunOnVirtualThread;
@@ -44,7 +44,7 @@ public class FactorResource {
                     "With a passkey or an authenticator app, signing in by password needs a second factor.")
     @APIResponseSchema(Factors.class)
     public Response show() {
-        return NoStoreResponses.ok(factors.find(caller.require().userId()));
+        return Ok.noStore(factors.find(caller.require().userId()));
     }
 
     @POST
@@ -64,7 +64,7 @@ public class FactorResource {
             return RecentSignIn.signInRequiredResponse();
         }
         return factors.replaceCodes(me.userId())
-                .map(codes -> NoStoreResponses.ok(new RecoveryCodesView(codes)))
+                .map(codes -> Ok.noStore(new RecoveryCodesView(codes)))
                 .orElseGet(() ->
                         ProblemResponses.of(
                                 UserProblem.NO_SECOND_FACTOR.with(

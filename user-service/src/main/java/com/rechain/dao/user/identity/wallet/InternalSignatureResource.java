@@ -1,11 +1,11 @@
 package com.rechain.dao.user.identity.wallet;
 
+import com.rechain.dao.platform.http.Ok;
 import com.rechain.dao.platform.http.internal.InternalOnly;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.problem.Problem;
 import com.rechain.dao.tally.chain.Hex;
 import com.rechain.dao.user.chain.ChainAddresses;
-import com.rechain.dao.user.shared.web.NoStoreResponses;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotNull;
@@ -42,7 +42,7 @@ public class InternalSignatureResource {
                 ChainAddresses.require("address", request.address()),
                 Hex.bytes(request.hash()),
                 SignatureField.require(request.signature()))) {
-            case ContractWallets.Checked checked -> NoStoreResponses.ok(checked);
+            case ContractWallets.Checked checked -> Ok.noStore(checked);
             case ContractWallets.Unchecked(Problem problem) -> ProblemResponses.of(problem);
         };
     }

@@ -1,6 +1,5 @@
 package com.rechain.dao.user.identity.wallet;
 
-import com.rechain.dao.platform.problem.FieldError;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.problem.ProblemException;
 import com.rechain.dao.tally.chain.signature.Signatures;
@@ -18,8 +17,7 @@ final class SignatureField {
         if (parsed instanceof Parsed.Refused<byte[]>(List<Fault> faults)) {
             Fault fault = faults.getFirst();
             throw new ProblemException(
-                    PlatformProblem.malformed(
-                            new FieldError("signature", fault.rule(), fault.message())));
+                    PlatformProblem.malformed("signature", fault.rule(), fault.message()));
         }
         return parsed.orElseThrow();
     }

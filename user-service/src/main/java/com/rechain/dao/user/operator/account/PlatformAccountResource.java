@@ -1,5 +1,6 @@
 package com.rechain.dao.user.operator.account;
 
+import com.rechain.dao.platform.http.Ok;
 import com.rechain.dao.platform.http.paging.PageLimit;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.openapi.Problems;
@@ -12,7 +13,6 @@ import com.rechain.dao.user.operator.account.SuspensionOutcome.Restored;
 import com.rechain.dao.user.operator.account.SuspensionOutcome.Suspended;
 import com.rechain.dao.user.operator.account.SuspensionOutcome.UnknownAccount;
 import com.rechain.dao.user.shared.web.EnumParameters;
-import com.rechain.dao.user.shared.web.NoStoreResponses;
 import com.rechain.dao.user.shared.web.NotFound;
 import com.rechain.dao.user.shared.web.UserProblem;
 import io.quarkus.security.Authenticated;
@@ -89,7 +89,7 @@ public class PlatformAccountResource {
                         email,
                         wallet,
                         EnumParameters.of("status", status, AccountStatus.values()));
-        return NoStoreResponses.okPrivate(reads.list(filter, PageLimit.of(limit), cursor));
+        return Ok.privateNoStore(reads.list(filter, PageLimit.of(limit), cursor));
     }
 
     @PUT
@@ -127,7 +127,7 @@ public class PlatformAccountResource {
         return switch (outcome) {
             case Suspended(), AlreadySuspended(), Restored() ->
                     reads.find(userId)
-                            .map(NoStoreResponses::okPrivate)
+                            .map(Ok::privateNoStore)
                             .orElseGet(() -> ProblemResponses.of(NotFound.user()));
             case IsOperator() ->
                     ProblemResponses.of(

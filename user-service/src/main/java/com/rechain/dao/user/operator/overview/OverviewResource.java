@@ -1,8 +1,8 @@
 package com.rechain.dao.user.operator.overview;
 
+import com.rechain.dao.platform.http.Ok;
 import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.user.operator.OperatorAccess;
-import com.rechain.dao.user.shared.web.NoStoreResponses;
 import io.quarkus.security.Authenticated;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.ws.rs.GET;
@@ -38,6 +38,6 @@ public class OverviewResource {
     @APIResponseSchema(OverviewView.class)
     public Response overview() {
         access.require();
-        return NoStoreResponses.okPrivate(reads.read());
+        return Ok.privateNoStore(reads.read());
     }
 }

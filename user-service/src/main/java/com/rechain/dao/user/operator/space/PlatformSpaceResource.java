@@ -1,12 +1,12 @@
 package com.rechain.dao.user.operator.space;
 
+import com.rechain.dao.platform.http.Ok;
 import com.rechain.dao.platform.http.paging.PageLimit;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.user.operator.OperatorAccess;
 import com.rechain.dao.user.operator.ReasonRequest;
 import com.rechain.dao.user.shared.text.NameSearch;
-import com.rechain.dao.user.shared.web.NoStoreResponses;
 import com.rechain.dao.user.shared.web.NotFound;
 import io.quarkus.security.Authenticated;
 import io.smallrye.common.annotation.RunOnVirtualThread;
@@ -73,8 +73,7 @@ public class PlatformSpaceResource {
             @QueryParam("limit") @Nullable Integer limit,
             @QueryParam("cursor") @Nullable String cursor) {
         access.require();
-        return NoStoreResponses.okPrivate(
-                reads.list(NameSearch.of(q), closed, PageLimit.of(limit), cursor));
+        return Ok.privateNoStore(reads.list(NameSearch.of(q), closed, PageLimit.of(limit), cursor));
     }
 
     @GET
@@ -141,7 +140,7 @@ public class PlatformSpaceResource {
 
     private Response currentStateResponse(UUID spaceId) {
         return reads.find(spaceId)
-                .map(NoStoreResponses::okPrivate)
+                .map(Ok::privateNoStore)
                 .orElseGet(() -> ProblemResponses.of(NotFound.space()));
     }
 }

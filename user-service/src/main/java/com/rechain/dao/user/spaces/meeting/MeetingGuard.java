@@ -81,9 +81,8 @@ public class MeetingGuard {
                             .because("meetingId", "rehearsal", "must not be a rehearsal"));
         }
         if (meeting.state() != MeetingState.NOTICED && meeting.state() != MeetingState.ENDED) {
-            throw new ProblemException(
-                    PlatformProblem.STATE_CONFLICT.with(
-                            "This is possible from the notice until the minutes are finished."));
+            throw PlatformProblem.STATE_CONFLICT.exception(
+                    "This is possible from the notice until the minutes are finished.");
         }
         return meeting;
     }
@@ -104,9 +103,8 @@ public class MeetingGuard {
                 meetings.meeting(spaceId, meetingId)
                         .filter(found -> isAdmin || found.state() != MeetingState.DRAFT)
                         .orElseThrow(() ->
-                                new ProblemException(
-                                        PlatformProblem.NOT_FOUND.with(
-                                                "The space has no such meeting.")));
+                                PlatformProblem.NOT_FOUND.exception(
+                                        "The space has no such meeting."));
         if (!isAdmin && !hasOffice.test(meeting.officers(), userId)) {
             throw forbidden(allowed);
         }
@@ -114,7 +112,6 @@ public class MeetingGuard {
     }
 
     private static ProblemException forbidden(String allowed) {
-        return new ProblemException(
-                PlatformProblem.FORBIDDEN.with("Only " + allowed + " may do this."));
+        return PlatformProblem.FORBIDDEN.exception("Only " + allowed + " may do this.");
     }
 }

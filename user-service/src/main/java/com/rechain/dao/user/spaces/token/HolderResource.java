@@ -3,7 +3,6 @@ package com.rechain.dao.user.spaces.token;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.problem.PlatformProblem;
-import com.rechain.dao.platform.problem.ProblemException;
 import com.rechain.dao.user.chain.ChainAddresses;
 import com.rechain.dao.user.spaces.core.space.lookup.SpaceKey;
 import com.rechain.dao.user.spaces.core.space.lookup.SpaceReads;
@@ -75,8 +74,7 @@ public class HolderResource {
         return spaces.visible(SpaceKey.parse(idOrSlug), Optional.empty())
                 .filter(space -> space.token() != null)
                 .orElseThrow(() ->
-                        new ProblemException(
-                                PlatformProblem.NOT_FOUND.with(
-                                        "There is no such space, or it has no token.")));
+                        PlatformProblem.NOT_FOUND.exception(
+                                "There is no such space, or it has no token."));
     }
 }

@@ -1,7 +1,6 @@
 package com.rechain.dao.user.spaces.token;
 
 import com.rechain.dao.platform.domain.weight.WeightScale;
-import com.rechain.dao.platform.problem.FieldError;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.problem.ProblemException;
 import com.rechain.dao.tally.rules.TokenRule;
@@ -49,10 +48,9 @@ class TokenFounding implements SpaceFounding, ForTokenSpaces {
         if (space.template() != null && space.template() != SpaceTemplate.TOKEN_COMMUNITY) {
             throw new ProblemException(
                     PlatformProblem.malformed(
-                            new FieldError(
-                                    "template",
-                                    "token",
-                                    "A space with a token has the template TOKEN_COMMUNITY.")));
+                            "template",
+                            "token",
+                            "A space with a token has the template TOKEN_COMMUNITY."));
         }
         policy.requireIf(space.visibility() != Visibility.PUBLIC, Feature.RESTRICTED_ACCESS);
         policy.requireIf(space.joining() != Joining.OPEN, Feature.RESTRICTED_ACCESS);

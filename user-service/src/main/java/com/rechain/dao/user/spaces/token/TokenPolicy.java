@@ -1,7 +1,6 @@
 package com.rechain.dao.user.spaces.token;
 
 import com.rechain.dao.platform.domain.weight.WeightScale;
-import com.rechain.dao.platform.problem.ProblemException;
 import com.rechain.dao.user.chain.Chains;
 import com.rechain.dao.user.shared.web.UserProblem;
 import com.rechain.dao.user.spaces.core.kind.SpacePolicy;
@@ -19,7 +18,7 @@ class TokenPolicy implements SpacePolicy, ForTokenSpaces {
 
     @Override
     public void require(Feature feature) {
-        throw new ProblemException(UserProblem.NOT_IN_TOKEN_SPACE.with(whyNot(feature)));
+        throw UserProblem.NOT_IN_TOKEN_SPACE.exception(whyNot(feature));
     }
 
     private static String whyNot(Feature feature) {

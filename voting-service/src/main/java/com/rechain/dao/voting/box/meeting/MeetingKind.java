@@ -2,7 +2,6 @@ package com.rechain.dao.voting.box.meeting;
 
 import com.rechain.dao.platform.domain.meeting.MeetingForm;
 import com.rechain.dao.platform.domain.meeting.MeetingPart;
-import com.rechain.dao.platform.problem.ProblemException;
 import com.rechain.dao.platform.storage.sql.Columns;
 import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.tally.outcome.Eligibility;
@@ -98,8 +97,7 @@ WHERE flow.proposal_id = ? AND ballot.cast_by IS NOT NULL\
     @Override
     public void requireArchivable() {
         if (part.rehearsal()) {
-            throw new ProblemException(
-                    VotingProblem.NO_RESULT.with("A vote of a rehearsal has no archive."));
+            throw VotingProblem.NO_RESULT.exception("A vote of a rehearsal has no archive.");
         }
     }
 

@@ -1,10 +1,10 @@
 package com.rechain.dao.voting.casting.stored;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.rechain.dao.platform.http.Ok;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.voting.box.access.BoxAccess;
-import com.rechain.dao.voting.box.access.UncachedResponses;
 import com.rechain.dao.voting.box.electorate.VoterView;
 import io.quarkus.security.Authenticated;
 import io.smallrye.common.annotation.RunOnVirtualThread;
@@ -63,7 +63,6 @@ public class BallotStatusResource {
     @Problems("not-found: no such proposal, or you may not see it")
     public Response status(@PathParam("id") UUID proposalId) {
         UUID voterId = caller.require().userId();
-        return boxes.ifVisible(
-                proposalId, box -> UncachedResponses.ok(statuses.find(box, voterId)));
+        return boxes.ifVisible(proposalId, box -> Ok.privateNoStore(statuses.find(box, voterId)));
     }
 }

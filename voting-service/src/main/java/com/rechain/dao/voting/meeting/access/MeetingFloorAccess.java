@@ -49,9 +49,8 @@ public class MeetingFloorAccess {
     public MeetingFloorState requireReader(UUID meetingId) {
         return floors.find(meetingId)
                 .filter(floor -> maySee(floor, caller.userId()))
-                .orElseThrow(() ->
-                        new ProblemException(
-                                PlatformProblem.NOT_FOUND.with("There is no such meeting.")));
+                .orElseThrow(
+                        () -> PlatformProblem.NOT_FOUND.exception("There is no such meeting."));
     }
 
     public MeetingFloorState requireMember(UUID meetingId) {
@@ -137,6 +136,6 @@ public class MeetingFloorAccess {
     }
 
     private static ProblemException forbidden(String detail) {
-        return new ProblemException(PlatformProblem.FORBIDDEN.with(detail));
+        return PlatformProblem.FORBIDDEN.exception(detail);
     }
 }

@@ -1,7 +1,7 @@
 package com.rechain.dao.voting.meeting.chair;
 
+import com.rechain.dao.platform.http.Ok;
 import com.rechain.dao.platform.openapi.Problems;
-import com.rechain.dao.voting.box.access.UncachedResponses;
 import com.rechain.dao.voting.meeting.access.MeetingFloorAccess;
 import com.rechain.dao.voting.meeting.floor.FloorView;
 import com.rechain.dao.voting.meeting.floor.MeetingFloorReads;
@@ -80,7 +80,7 @@ public class ChairResource {
     @Problems("vote-open, with proposalId")
     public Response call(@PathParam("id") UUID meetingId, @NotNull CallItemRequest request) {
         chair.call(access.requireLeader(meetingId), request.subjectId());
-        return UncachedResponses.ok(reads.view(meetingId));
+        return Ok.privateNoStore(reads.view(meetingId));
     }
 
     @POST
@@ -110,7 +110,7 @@ public class ChairResource {
                         : access.requireOfficer(meetingId),
                 access.userId(),
                 request);
-        return UncachedResponses.ok(reads.view(meetingId));
+        return Ok.privateNoStore(reads.view(meetingId));
     }
 
     @POST
@@ -134,7 +134,7 @@ public class ChairResource {
                 proposalId,
                 access.userId(),
                 OfficerText.required("reason", request.reason()));
-        return UncachedResponses.ok(reads.view(meetingId));
+        return Ok.privateNoStore(reads.view(meetingId));
     }
 
     @POST
@@ -150,7 +150,7 @@ public class ChairResource {
     public Response extend(
             @PathParam("id") UUID meetingId, @NotNull @Valid MeetingExtensionRequest request) {
         chair.extend(access.requireChair(meetingId), access.userId(), request.endsAt());
-        return UncachedResponses.ok(reads.view(meetingId));
+        return Ok.privateNoStore(reads.view(meetingId));
     }
 
     @POST
@@ -166,7 +166,7 @@ public class ChairResource {
     @Problems("vote-open, with proposalId")
     public Response end(@PathParam("id") UUID meetingId) {
         chair.end(access.requireLeader(meetingId), access.userId());
-        return UncachedResponses.ok(reads.view(meetingId));
+        return Ok.privateNoStore(reads.view(meetingId));
     }
 
     @DELETE
@@ -177,6 +177,6 @@ public class ChairResource {
     @Problems("meeting-full")
     public Response resume(@PathParam("id") UUID meetingId) {
         chair.resume(access.requireLeader(meetingId), access.userId());
-        return UncachedResponses.ok(reads.view(meetingId));
+        return Ok.privateNoStore(reads.view(meetingId));
     }
 }

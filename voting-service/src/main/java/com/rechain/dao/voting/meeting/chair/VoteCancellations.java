@@ -39,8 +39,8 @@ class VoteCancellations {
     /** Cancels a vote. Idempotent: a retry completes a cancellation that failed halfway. */
     void cancel(MeetingFloorState floor, UUID proposalId, UUID by, String reason) {
         if (floor.meeting().vote(proposalId).isEmpty()) {
-            throw new ProblemException(
-                    PlatformProblem.NOT_FOUND.with("The meeting has no vote " + proposalId + "."));
+            throw PlatformProblem.NOT_FOUND.exception(
+                    "The meeting has no vote " + proposalId + ".");
         }
         VoteRecord record = MeetingRecords.canceled(proposalId, by).with("reason", reason);
         if (primary.transact(connection -> BoxCancellation.cancel(connection, record))) {
@@ -59,9 +59,8 @@ class VoteCancellations {
                                         VotingProblem.unavailable(
                                                 "The vote is still being opened. Try again.")));
         if (status.state() != BoxState.CANCELED) {
-            throw new ProblemException(
-                    PlatformProblem.STATE_CONFLICT.with(
-                            "The vote has been counted, and its result stays on record. The chair can repeat it."));
+            throw PlatformProblem.STATE_CONFLICT.exception(
+                    "The vote has been counted, and its result stays on record. The chair can repeat it.");
         }
     }
 }

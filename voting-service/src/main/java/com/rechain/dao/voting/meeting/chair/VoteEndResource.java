@@ -2,12 +2,11 @@ package com.rechain.dao.voting.meeting.chair;
 
 import com.rechain.dao.platform.domain.meeting.MeetingPart;
 import com.rechain.dao.platform.domain.space.SpaceRole;
+import com.rechain.dao.platform.http.Ok;
 import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.problem.PlatformProblem;
-import com.rechain.dao.platform.problem.ProblemException;
 import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.access.BoxAccess;
-import com.rechain.dao.voting.box.access.UncachedResponses;
 import com.rechain.dao.voting.box.meeting.MeetingFloorState;
 import com.rechain.dao.voting.box.space.SpaceRoles;
 import com.rechain.dao.voting.meeting.access.MeetingFloorAccess;
@@ -92,7 +91,7 @@ public class VoteEndResource {
     @APIResponseSchema(value = VoteEndService.VoteEnd.class, responseDescription = "The new end")
     public Response close(
             @PathParam("id") UUID proposalId, @NotNull @Valid CloseVoteRequest request) {
-        return UncachedResponses.ok(
+        return Ok.privateNoStore(
                 ends.close(
                         requireChairedBox(proposalId),
                         access.userId(),
@@ -111,7 +110,7 @@ public class VoteEndResource {
     public Response extend(@PathParam("id") UUID proposalId, @NotNull ExtendVoteRequest request) {
         Box box = requireChairedBox(proposalId);
         Instant endsAt = request.endsAt();
-        return UncachedResponses.ok(
+        return Ok.privateNoStore(
                 endsAt == null
                         ? ends.keepOpen(box, access.userId())
                         : ends.extend(box, access.userId(), endsAt));
@@ -121,9 +120,7 @@ public class VoteEndResource {
         Box box =
                 boxes.find(proposalId, Optional.of(access.userId()))
                         .orElseThrow(() ->
-                                new ProblemException(
-                                        PlatformProblem.NOT_FOUND.with(
-                                                "There is no such proposal.")));
+                                PlatformProblem.NOT_FOUND.exception("There is no such proposal."));
         MeetingPart part = box.meeting();
         if (part == null) {
             roles.requireRole(

@@ -1,7 +1,7 @@
 package com.rechain.dao.voting.meeting.desk;
 
+import com.rechain.dao.platform.http.Ok;
 import com.rechain.dao.platform.openapi.Problems;
-import com.rechain.dao.voting.box.access.UncachedResponses;
 import com.rechain.dao.voting.box.meeting.MeetingFloorState;
 import com.rechain.dao.voting.box.meeting.MeetingFloors;
 import com.rechain.dao.voting.meeting.access.MeetingFloorAccess;
@@ -66,7 +66,7 @@ public class DeskResource {
     @Problems("forbidden: you are no officer, owner or admin")
     public Response desk(@PathParam("id") UUID meetingId) {
         access.requireOfficerOrAdmin(meetingId);
-        return UncachedResponses.ok(views.desk(floors.read(meetingId).orElseThrow()));
+        return Ok.privateNoStore(views.desk(floors.read(meetingId).orElseThrow()));
     }
 
     @GET
@@ -78,7 +78,7 @@ public class DeskResource {
     @Problems("forbidden: you are no member")
     public Response journal(@PathParam("id") UUID meetingId) {
         access.requireMember(meetingId);
-        return UncachedResponses.ok(JournalView.of(floors.read(meetingId).orElseThrow().desk()));
+        return Ok.privateNoStore(JournalView.of(floors.read(meetingId).orElseThrow().desk()));
     }
 
     @POST
@@ -98,7 +98,7 @@ public class DeskResource {
     @Problems("proxy-changed: the entry to undo has waited, and later ones follow it")
     @Problems("journal-full")
     public Response enter(@PathParam("id") UUID meetingId, @NotNull @Valid JournalRequest request) {
-        return UncachedResponses.ok(
+        return Ok.privateNoStore(
                 views.desk(
                         journal.enter(access.requireOfficer(meetingId), access.userId(), request)));
     }
@@ -121,7 +121,7 @@ public class DeskResource {
     public Response confirm(
             @PathParam("id") UUID meetingId, @NotNull @Valid ProxyConfirmationRequest request) {
         MeetingFloorState floor = access.requireOfficer(meetingId);
-        return UncachedResponses.ok(
+        return Ok.privateNoStore(
                 views.desk(
                         Boolean.TRUE.equals(request.discard())
                                 ? journal.discard(floor, access.userId(), request.numbers())

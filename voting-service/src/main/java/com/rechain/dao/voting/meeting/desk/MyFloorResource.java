@@ -1,7 +1,7 @@
 package com.rechain.dao.voting.meeting.desk;
 
+import com.rechain.dao.platform.http.Ok;
 import com.rechain.dao.platform.openapi.Problems;
-import com.rechain.dao.voting.box.access.UncachedResponses;
 import com.rechain.dao.voting.box.meeting.MeetingFloorState;
 import com.rechain.dao.voting.box.meeting.MeetingFloors;
 import com.rechain.dao.voting.meeting.access.MeetingFloorAccess;
@@ -129,6 +129,6 @@ public class MyFloorResource {
     }
 
     private Response response(MeetingFloorState floor) {
-        return UncachedResponses.ok(views.mine(floor, access.userId()));
+        return Ok.privateNoStore(views.mine(floor, access.userId()));
     }
 }

@@ -2,8 +2,8 @@ package com.rechain.dao.voting.meeting.floor;
 
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.LoadingCache;
+import com.rechain.dao.platform.http.Ok;
 import com.rechain.dao.platform.openapi.Problems;
-import com.rechain.dao.voting.box.access.UncachedResponses;
 import com.rechain.dao.voting.meeting.access.MeetingFloorAccess;
 import io.quarkus.security.Authenticated;
 import io.smallrye.common.annotation.RunOnVirtualThread;
@@ -52,7 +52,7 @@ public class FloorResource {
             description = "To follow a meeting, use its stream.")
     @APIResponseSchema(value = FloorView.class, responseDescription = "The floor")
     public Response floor(@PathParam("id") UUID meetingId) {
-        return UncachedResponses.ok(polls.get(access.requireReader(meetingId).id()).get());
+        return Ok.privateNoStore(polls.get(access.requireReader(meetingId).id()).get());
     }
 
     @GET
@@ -64,7 +64,7 @@ public class FloorResource {
     @APIResponseSchema(value = MissingVoters.class, responseDescription = "The members")
     @Problems("forbidden: you are no officer, owner or admin")
     public Response missing(@PathParam("id") UUID meetingId) {
-        return UncachedResponses.ok(
+        return Ok.privateNoStore(
                 new MissingVoters(
                         reads.missingVoters(access.requireOfficerOrAdmin(meetingId).id())));
     }

@@ -2,9 +2,9 @@ package com.rechain.dao.voting.meeting.record;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.rechain.dao.platform.http.Ok;
 import com.rechain.dao.platform.openapi.FileResponse;
 import com.rechain.dao.platform.openapi.Problems;
-import com.rechain.dao.voting.box.access.UncachedResponses;
 import com.rechain.dao.voting.box.meeting.MeetingFloorState;
 import com.rechain.dao.voting.counting.archive.ArchiveResponses;
 import com.rechain.dao.voting.counting.archive.auditor.AuditAccess;
@@ -93,7 +93,7 @@ public class AuditedMeetingResource {
         ObjectNode meeting = json.valueToTree(floor.meeting());
         meeting.withObjectProperty("details").putNull("joining");
         MeetingRecord record = records.collect(floor);
-        return UncachedResponses.ok(
+        return Ok.privateNoStore(
                 new MinutesView(
                         meeting,
                         record,

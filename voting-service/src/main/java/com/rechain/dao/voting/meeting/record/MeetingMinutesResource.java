@@ -4,10 +4,10 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.rechain.dao.platform.domain.meeting.Meeting;
+import com.rechain.dao.platform.http.Ok;
 import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.voting.box.BallotBoxes;
 import com.rechain.dao.voting.box.Box;
-import com.rechain.dao.voting.box.access.UncachedResponses;
 import com.rechain.dao.voting.box.meeting.MeetingFloorState;
 import com.rechain.dao.voting.box.meeting.MeetingFloors;
 import com.rechain.dao.voting.counting.archive.auditor.AuditDataClient;
@@ -105,7 +105,7 @@ public class MeetingMinutesResource {
                         .flatMap(vote -> boxes.find(vote.proposalId()).stream())
                         .collect(Collectors.toMap(Box::proposalId, secretVotes::keyHolders));
         trustees.values().removeIf(List::isEmpty);
-        return UncachedResponses.ok(
+        return Ok.privateNoStore(
                 new FactsView(
                         record,
                         people.space(meeting.spaceId()),

@@ -1,11 +1,11 @@
 package com.rechain.dao.voting.meeting.record;
 
 import com.rechain.dao.platform.domain.meeting.Meeting;
+import com.rechain.dao.platform.http.Ok;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.openapi.FileResponse;
 import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.voting.VotingProblem;
-import com.rechain.dao.voting.box.access.UncachedResponses;
 import com.rechain.dao.voting.box.meeting.MeetingFloorState;
 import com.rechain.dao.voting.box.meeting.MeetingFloors;
 import com.rechain.dao.voting.counting.archive.ArchiveResponses;
@@ -70,7 +70,7 @@ public class MeetingRecordResource {
     @APIResponseSchema(value = MeetingRecord.class, responseDescription = "The record")
     @Problems("forbidden: you are no member")
     public Response record(@PathParam("id") UUID meetingId) {
-        return UncachedResponses.ok(
+        return Ok.privateNoStore(
                 records.collect(floors.read(access.requireMember(meetingId).id()).orElseThrow()));
     }
 
@@ -87,7 +87,7 @@ public class MeetingRecordResource {
     @Problems("forbidden: you are neither chair nor secretary")
     @Problems({"vote-undecided: a vote has no outcome yet", "meeting-state: it was called off"})
     public Response finish(@PathParam("id") UUID meetingId) {
-        return UncachedResponses.ok(
+        return Ok.privateNoStore(
                 records.collect(minutes.finish(access.requireLeader(meetingId), access.userId())));
     }
 
@@ -110,7 +110,7 @@ public class MeetingRecordResource {
     @Problems("forbidden: you are neither chair nor secretary")
     @Problems({"meeting-state: the minutes are not finished", "meeting-full"})
     public Response add(@PathParam("id") UUID meetingId, @NotNull AddendumRequest request) {
-        return UncachedResponses.ok(
+        return Ok.privateNoStore(
                 records.collect(
                         minutes.addAddendum(
                                 access.requireLeader(meetingId),

@@ -1,6 +1,5 @@
 package com.rechain.dao.voting.meeting.request;
 
-import com.rechain.dao.platform.problem.FieldError;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.problem.ProblemException;
 
@@ -9,7 +8,6 @@ public final class FieldProblems {
     private FieldProblems() {}
 
     public static ProblemException of(String field, String rule, String message) {
-        return new ProblemException(
-                PlatformProblem.malformed(new FieldError(field, rule, message)));
+        return new ProblemException(PlatformProblem.malformed(field, rule, message));
     }
 }

@@ -2,11 +2,11 @@ package com.rechain.dao.voting.meeting.sheet;
 
 import com.rechain.dao.platform.domain.meeting.Meeting;
 import com.rechain.dao.platform.domain.meeting.MeetingForm;
+import com.rechain.dao.platform.http.Ok;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.problem.Problem;
 import com.rechain.dao.voting.VotingProblem;
-import com.rechain.dao.voting.box.access.UncachedResponses;
 import com.rechain.dao.voting.meeting.access.MeetingFloorAccess;
 import io.quarkus.security.Authenticated;
 import io.smallrye.common.annotation.RunOnVirtualThread;
@@ -84,6 +84,6 @@ public class PaperLetterResource {
                         "Only a postal meeting that allows paper takes letters.")
                 .or(step)
                 .map(ProblemResponses::of)
-                .orElseGet(() -> UncachedResponses.ok(letters.read(meeting, memberId)));
+                .orElseGet(() -> Ok.privateNoStore(letters.read(meeting, memberId)));
     }
 }

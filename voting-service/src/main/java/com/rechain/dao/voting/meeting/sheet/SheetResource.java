@@ -1,5 +1,6 @@
 package com.rechain.dao.voting.meeting.sheet;
 
+import com.rechain.dao.platform.http.Ok;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.problem.Problem;
@@ -7,7 +8,6 @@ import com.rechain.dao.voting.VotingProblem;
 import com.rechain.dao.voting.box.BallotBoxes;
 import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.access.CacheableResponses;
-import com.rechain.dao.voting.box.access.UncachedResponses;
 import com.rechain.dao.voting.box.electorate.invitee.InviteeService;
 import com.rechain.dao.voting.box.meeting.MeetingFloorState;
 import com.rechain.dao.voting.meeting.access.MeetingFloorAccess;
@@ -180,7 +180,7 @@ public class SheetResource {
                         "The notice of this meeting does not allow paper.")
                 .or(() -> step.apply(box, floor))
                 .map(ProblemResponses::of)
-                .orElseGet(() ->
-                        UncachedResponses.ok(SheetView.of(sheets.read(box, floor.journal()))));
+                .orElseGet(
+                        () -> Ok.privateNoStore(SheetView.of(sheets.read(box, floor.journal()))));
     }
 }

@@ -9,7 +9,6 @@ import com.rechain.dao.platform.http.paging.Page;
 import com.rechain.dao.platform.http.paging.PageLimit;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.openapi.Problems;
-import com.rechain.dao.platform.problem.FieldError;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.problem.Problem;
 import com.rechain.dao.voting.box.space.SpaceRoles;
@@ -82,10 +81,7 @@ public class VoterBallotResource {
         if (spaceId == null) {
             return ProblemResponses.of(
                     PlatformProblem.malformed(
-                            new FieldError(
-                                    "spaceId",
-                                    "required",
-                                    "It is missing. Send the id of a space.")));
+                            "spaceId", "required", "It is missing. Send the id of a space."));
         }
         boolean isPrivate = visibility.isPrivate(spaceId);
         Optional<Problem> refusal = isPrivate ? refusalOfOutsiders(spaceId) : Optional.empty();

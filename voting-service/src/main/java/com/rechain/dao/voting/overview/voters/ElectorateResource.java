@@ -1,5 +1,6 @@
 package com.rechain.dao.voting.overview.voters;
 
+import com.rechain.dao.platform.http.Ok;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.paging.Page;
 import com.rechain.dao.platform.http.paging.PageLimit;
@@ -10,7 +11,6 @@ import com.rechain.dao.voting.box.BallotBoxes;
 import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.access.BoxAccess;
 import com.rechain.dao.voting.box.access.CacheableResponses;
-import com.rechain.dao.voting.box.access.UncachedResponses;
 import com.rechain.dao.voting.box.electorate.ElectorateReads;
 import com.rechain.dao.voting.box.electorate.VoterLookup;
 import com.rechain.dao.voting.box.electorate.VoterView;
@@ -95,7 +95,7 @@ public class ElectorateResource {
         int size = PageLimit.of(limit);
         return access.find(proposalId, caller.userId())
                 .filter(this::isFrozen)
-                .map(box -> UncachedResponses.ok(list.page(box, caller.userId(), size, cursor)))
+                .map(box -> Ok.privateNoStore(list.page(box, caller.userId(), size, cursor)))
                 .orElseGet(CacheableResponses::noProposal);
     }
 

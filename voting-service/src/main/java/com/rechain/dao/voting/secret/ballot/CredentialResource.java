@@ -1,5 +1,6 @@
 package com.rechain.dao.voting.secret.ballot;
 
+import com.rechain.dao.platform.http.Ok;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.openapi.Problems;
@@ -7,7 +8,6 @@ import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.voting.VotingProblem;
 import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.access.BoxAccess;
-import com.rechain.dao.voting.box.access.UncachedResponses;
 import com.rechain.dao.voting.secret.election.ElectionKeys;
 import io.quarkus.security.Authenticated;
 import io.smallrye.common.annotation.RunOnVirtualThread;
@@ -88,7 +88,7 @@ public class CredentialResource {
                                 setup.trustees(),
                                 setup.record(),
                                 setup.published()))
-                .map(UncachedResponses::ok)
+                .map(Ok::privateNoStore)
                 .orElseGet(() ->
                         ProblemResponses.of(
                                 VotingProblem.NOT_ELIGIBLE.with(

@@ -1,11 +1,11 @@
 package com.rechain.dao.voting.secret.decryption;
 
+import com.rechain.dao.platform.http.Ok;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.voting.box.access.BoxAccess;
-import com.rechain.dao.voting.box.access.UncachedResponses;
 import com.rechain.dao.voting.secret.trustee.TrusteeGroup;
 import com.rechain.dao.voting.secret.trustee.TrusteeReminders;
 import io.quarkus.security.Authenticated;
@@ -70,7 +70,7 @@ public class SecretVoteResource {
                     "Who holds the key of a secret vote, its turnout, and who has still to open its result")
     @APIResponseSchema(value = SecretVoteView.class, responseDescription = "The state")
     public Response view(@PathParam("id") UUID proposalId) {
-        return withSecretVote(proposalId, vote -> UncachedResponses.ok(vote.view()));
+        return withSecretVote(proposalId, vote -> Ok.privateNoStore(vote.view()));
     }
 
     @GET
@@ -84,7 +84,7 @@ public class SecretVoteResource {
     public Response share(@PathParam("id") UUID proposalId) {
         return asTrustee(
                 proposalId,
-                (_, trustee) -> UncachedResponses.ok(new TrusteeShare(trustee.encryptedShare())));
+                (_, trustee) -> Ok.privateNoStore(new TrusteeShare(trustee.encryptedShare())));
     }
 
     @PUT

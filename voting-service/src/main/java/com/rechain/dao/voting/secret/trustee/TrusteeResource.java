@@ -4,14 +4,13 @@ import com.rechain.dao.platform.domain.member.Memberships;
 import com.rechain.dao.platform.domain.space.Membership;
 import com.rechain.dao.platform.domain.space.SpaceRole;
 import com.rechain.dao.platform.domain.userservice.UserServiceClient;
+import com.rechain.dao.platform.http.Ok;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.openapi.Problems;
-import com.rechain.dao.platform.problem.FieldError;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.problem.Problem;
 import com.rechain.dao.platform.storage.replica.PrimaryFirstReads;
-import com.rechain.dao.voting.box.access.UncachedResponses;
 import com.rechain.dao.voting.box.space.SpaceRoles;
 import io.quarkus.security.Authenticated;
 import io.smallrye.common.annotation.RunOnVirtualThread;
@@ -197,7 +196,7 @@ public class TrusteeResource {
                         .or(() -> change.apply(userId));
         return refusal.map(ProblemResponses::of)
                 .orElseGet(() ->
-                        UncachedResponses.ok(
+                        Ok.privateNoStore(
                                 new TrusteesView(
                                         view(spaceId, TrusteeGroup.State.READY, userId),
                                         view(spaceId, TrusteeGroup.State.FORMING, userId))));
@@ -235,6 +234,6 @@ public class TrusteeResource {
     }
 
     private static Optional<Problem> malformed(String field, String rule, String message) {
-        return Optional.of(PlatformProblem.malformed(new FieldError(field, rule, message)));
+        return Optional.of(PlatformProblem.malformed(field, rule, message));
     }
 }

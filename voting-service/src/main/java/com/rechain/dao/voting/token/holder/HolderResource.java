@@ -2,7 +2,6 @@ package com.rechain.dao.voting.token.holder;
 
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.openapi.Problems;
-import com.rechain.dao.platform.problem.FieldError;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.tally.chain.Address;
 import com.rechain.dao.tally.json.Fault;
@@ -59,8 +58,7 @@ public class HolderResource {
 
     private static Response malformed(Fault fault) {
         return ProblemResponses.of(
-                PlatformProblem.malformed(
-                        new FieldError("address", fault.rule(), fault.message())));
+                PlatformProblem.malformed("address", fault.rule(), fault.message()));
     }
 
     private static Response noHolders(Box box) {

@@ -106,9 +106,8 @@ public class BearerTokenMechanism implements HttpAuthenticationMechanism {
     }
 
     private static ProblemException beyondScope() {
-        return new ProblemException(
-                PlatformProblem.FORBIDDEN.with(
-                        "The scope of this token does not cover the request."));
+        return PlatformProblem.FORBIDDEN.exception(
+                "The scope of this token does not cover the request.");
     }
 
     private static ProblemException noKeys() {

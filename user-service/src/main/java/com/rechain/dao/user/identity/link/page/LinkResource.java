@@ -1,5 +1,6 @@
 package com.rechain.dao.user.identity.link.page;
 
+import com.rechain.dao.platform.http.Ok;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.problem.Problem;
@@ -11,7 +12,6 @@ import com.rechain.dao.user.identity.link.action.LinkOutcome.Done;
 import com.rechain.dao.user.identity.link.action.LinkOutcome.Refused;
 import com.rechain.dao.user.identity.link.action.LinkOutcome.Spent;
 import com.rechain.dao.user.shared.web.Client;
-import com.rechain.dao.user.shared.web.NoStoreResponses;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import io.vertx.core.http.HttpServerRequest;
 import jakarta.validation.constraints.NotNull;
@@ -50,7 +50,7 @@ public class LinkResource {
     @APIResponseSchema(LinkView.class)
     public Response show(@PathParam("token") String token) {
         return actions.open(token)
-                .map(open -> NoStoreResponses.ok(LinkView.of(open)))
+                .map(open -> Ok.noStore(LinkView.of(open)))
                 .orElseGet(() -> closed(token));
     }
 
@@ -74,7 +74,7 @@ public class LinkResource {
         }
         MailLink link = open.get().link();
         return switch (open.get().action().perform(link, answers, Client.of(http))) {
-            case Done() -> NoStoreResponses.ok(new UsedLinkView(link.kind(), link.subjectId()));
+            case Done() -> Ok.noStore(new UsedLinkView(link.kind(), link.subjectId()));
             case Refused(Problem problem) -> ProblemResponses.of(problem);
             case Spent() -> closed(token);
         };

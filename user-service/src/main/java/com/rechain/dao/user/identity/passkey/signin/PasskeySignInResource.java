@@ -1,5 +1,6 @@
 package com.rechain.dao.user.identity.passkey.signin;
 
+import com.rechain.dao.platform.http.Ok;
 import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.user.identity.login.cookie.SignedInResponses;
 import com.rechain.dao.user.identity.login.cookie.SignedInView;
@@ -7,7 +8,6 @@ import com.rechain.dao.user.identity.passkey.browser.RequestOptions;
 import com.rechain.dao.user.identity.passkey.browser.SignedChallenge;
 import com.rechain.dao.user.identity.passkey.verification.RelyingParty;
 import com.rechain.dao.user.shared.web.Client;
-import com.rechain.dao.user.shared.web.NoStoreResponses;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import io.vertx.core.http.HttpServerRequest;
 import jakarta.validation.Valid;
@@ -49,9 +49,7 @@ public class PasskeySignInResource {
     @APIResponseSchema(RequestOptions.class)
     @Problems("passkeys-unavailable")
     public Response options() {
-        return service.options()
-                .map(NoStoreResponses::ok)
-                .orElseGet(RelyingParty::unavailableResponse);
+        return service.options().map(Ok::noStore).orElseGet(RelyingParty::unavailableResponse);
     }
 
     @POST

@@ -1,5 +1,6 @@
 package com.rechain.dao.user.identity.secondfactor.totp;
 
+import com.rechain.dao.platform.http.Ok;
 import com.rechain.dao.platform.http.auth.Caller;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
@@ -10,7 +11,6 @@ import com.rechain.dao.user.identity.secondfactor.proof.RecentSignIn;
 import com.rechain.dao.user.identity.secondfactor.totp.ConfirmAppOutcome.Confirmed;
 import com.rechain.dao.user.identity.secondfactor.totp.ConfirmAppOutcome.NothingToConfirm;
 import com.rechain.dao.user.identity.secondfactor.totp.ConfirmAppOutcome.WrongCode;
-import com.rechain.dao.user.shared.web.NoStoreResponses;
 import io.quarkus.security.Authenticated;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.validation.Valid;
@@ -56,9 +56,7 @@ public class TotpResource {
     public Response begin() {
         Caller me = caller.require();
         return recentSignIn.mayChangeSignInMethods(me)
-                ? apps.begin(me)
-                        .map(NoStoreResponses::ok)
-                        .orElseGet(RecentSignIn::signInRequiredResponse)
+                ? apps.begin(me).map(Ok::noStore).orElseGet(RecentSignIn::signInRequiredResponse)
                 : RecentSignIn.signInRequiredResponse();
     }
 
@@ -76,7 +74,7 @@ public class TotpResource {
     @Problems("too-many-requests: hashing is overloaded")
     public Response confirm(@NotNull @Valid TotpCodeRequest request) {
         return switch (apps.confirm(caller.require().userId(), request.code())) {
-            case Confirmed(List<String> codes) -> NoStoreResponses.ok(new RecoveryCodesView(codes));
+            case Confirmed(List<String> codes) -> Ok.noStore(new RecoveryCodesView(codes));
             case WrongCode() ->
                     refused(
                             "This is not the present code of the new app. Check the time of your phone,"

@@ -1,14 +1,13 @@
 package com.rechain.dao.user.spaces.core.roster;
 
 import com.rechain.dao.platform.domain.space.SpaceRole;
-import com.rechain.dao.platform.http.CacheControlValues;
+import com.rechain.dao.platform.http.Ok;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.user.spaces.core.space.lookup.SpaceReads;
 import com.rechain.dao.user.spaces.core.space.lookup.SpaceView;
 import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.Response;
 import java.util.Optional;
 import java.util.UUID;
@@ -36,8 +35,6 @@ public class AdminOnlyLists {
                     PlatformProblem.FORBIDDEN.with(
                             "Only the owners and admins of a space may see this list."));
         }
-        return Response.ok(list.apply(space.id()))
-                .header(HttpHeaders.CACHE_CONTROL, CacheControlValues.FOR_THE_CALLER)
-                .build();
+        return Ok.forTheCaller(list.apply(space.id()));
     }
 }

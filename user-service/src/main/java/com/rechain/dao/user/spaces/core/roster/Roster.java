@@ -79,9 +79,8 @@ public class Roster {
     public MemberView admit(
             UUID spaceId, UUID accountId, SpaceRole role, @Nullable Weight weight, Reason reason) {
         if (reservations.forAccount(spaceId, accountId).isPresent()) {
-            throw new ProblemException(
-                    UserProblem.ALREADY_MEMBER.with(
-                            "This person is in the register under their address. They take that membership over by accepting their invitation."));
+            throw UserProblem.ALREADY_MEMBER.exception(
+                    "This person is in the register under their address. They take that membership over by accepting their invitation.");
         }
         return admitAddressless(spaceId, accountId, role, weight, reason);
     }

@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.rechain.dao.platform.cache.response.EntityTag;
 import com.rechain.dao.platform.domain.space.SpaceRole;
-import com.rechain.dao.platform.problem.FieldError;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.problem.Problem;
 import com.rechain.dao.platform.storage.sql.Primary;
@@ -165,7 +164,7 @@ public class SettingsService {
         if (wanted.kind() != current.settings().kind()) {
             String why = "A space gets its token when it is founded, and keeps it.";
             return new SettingsOutcome.Refused(
-                    PlatformProblem.malformed(new FieldError("settings.token", "fixed", why)));
+                    PlatformProblem.malformed("settings.token", "fixed", why));
         }
         SettingsPolicy policy = wanted.kind().select(policies);
         Optional<Problem> refusal = policy.refuseChange(current.settings(), wanted);

@@ -1,10 +1,10 @@
 package com.rechain.dao.user.spaces.imports.addressless;
 
+import com.rechain.dao.platform.http.Ok;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.storage.idempotency.IdempotencyKeys;
 import com.rechain.dao.platform.storage.idempotency.IdempotentRequest;
-import com.rechain.dao.user.shared.web.NoStoreResponses;
 import com.rechain.dao.user.spaces.core.roster.MemberView;
 import com.rechain.dao.user.spaces.core.space.lookup.SpaceKey;
 import io.quarkus.security.Authenticated;
@@ -84,7 +84,7 @@ public class AddresslessMemberResource {
     @APIResponseSchema(AddresslessDetails.class)
     public Response details(
             @PathParam("idOrSlug") String idOrSlug, @PathParam("userId") UUID userId) {
-        return NoStoreResponses.ok(
+        return Ok.noStore(
                 members.details(SpaceKey.parse(idOrSlug), caller.require().userId(), userId));
     }
 

@@ -164,9 +164,8 @@ public class AddresslessMembers {
                     new RosterChanges.Reason(editorId, now, WeightSource.LEFT));
         }
         if (!(accountService.close(accountId) instanceof CloseOutcome.Closed)) {
-            throw new ProblemException(
-                    PlatformProblem.STATE_CONFLICT.with(
-                            "Only the operators of the platform can release this account."));
+            throw PlatformProblem.STATE_CONFLICT.exception(
+                    "Only the operators of the platform can release this account.");
         }
         logStep(spaceId, accountId, Step.ERASED, editorId, now);
     }
@@ -180,8 +179,7 @@ public class AddresslessMembers {
     public String readdress(UUID spaceId, UUID accountId, @Nullable String address, Instant now) {
         KnownPerson person = require(spaceId, accountId);
         if (!person.isCurrent()) {
-            throw new ProblemException(
-                    PlatformProblem.NOT_FOUND.with("This person is not a member any more."));
+            throw PlatformProblem.NOT_FOUND.exception("This person is not a member any more.");
         }
         if (Objects.equals(person.address(), address)) {
             reservations.release(accountId);
@@ -200,9 +198,8 @@ public class AddresslessMembers {
     private KnownPerson require(UUID spaceId, UUID accountId) {
         return primary.call(c -> KnownPeopleRows.addressless(c, spaceId, accountId))
                 .orElseThrow(() ->
-                        new ProblemException(
-                                PlatformProblem.NOT_FOUND.with(
-                                        "The space has no such member without an address.")));
+                        PlatformProblem.NOT_FOUND.exception(
+                                "The space has no such member without an address."));
     }
 
     private void requireShareable(UUID spaceId, @Nullable String address, Instant now) {

@@ -102,10 +102,9 @@ final class JsonWeights {
 
     private void addLine(String place, PersonReference.Kind kind, JsonNode item) {
         if (lines.size() >= MAX_LINES) {
-            throw new ProblemException(
-                    PlatformProblem.PAYLOAD_TOO_LARGE.with(
-                            "An import can have at most %d lines. Send the others in another import."
-                                    .formatted(MAX_LINES)));
+            throw PlatformProblem.PAYLOAD_TOO_LARGE.exception(
+                    "An import can have at most %d lines. Send the others in another import."
+                            .formatted(MAX_LINES));
         }
         String name = item.path(kind.field()).textValue();
         String weight = item.path("weight").textValue();
@@ -137,6 +136,6 @@ final class JsonWeights {
     }
 
     private static ProblemException malformed(String detail) {
-        return new ProblemException(PlatformProblem.MALFORMED_REQUEST.with(detail));
+        return PlatformProblem.MALFORMED_REQUEST.exception(detail);
     }
 }

@@ -1,7 +1,7 @@
 package com.rechain.dao.user.spaces.meeting.link;
 
+import com.rechain.dao.platform.http.Ok;
 import com.rechain.dao.platform.http.internal.InternalOnly;
-import com.rechain.dao.user.shared.web.NoStoreResponses;
 import com.rechain.dao.user.spaces.members.ballotlink.BallotLinks;
 import com.rechain.dao.user.spaces.members.ballotlink.InternalBallotLinkResource;
 import io.smallrye.common.annotation.RunOnVirtualThread;
@@ -37,7 +37,7 @@ public class InternalMeetingLinkResource {
 
     @POST
     public Response links(@NotNull @Valid LinksRequest request) {
-        return NoStoreResponses.ok(
+        return Ok.noStore(
                 new InternalBallotLinkResource.LinksView(
                         links.paths(
                                 request.spaceId(),

@@ -1,9 +1,9 @@
 package com.rechain.dao.user.spaces.meeting.link;
 
 import com.rechain.dao.platform.domain.meeting.Meeting;
+import com.rechain.dao.platform.http.Ok;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.openapi.Problems;
-import com.rechain.dao.user.shared.web.NoStoreResponses;
 import com.rechain.dao.user.spaces.meeting.MeetingGuard;
 import io.quarkus.security.Authenticated;
 import io.smallrye.common.annotation.RunOnVirtualThread;
@@ -82,7 +82,7 @@ public class LetterCodeResource {
         Meeting meeting =
                 MeetingGuard.requireUnderWay(
                         guard.forLeader(idOrSlug, meetingId), "Letters get no codes");
-        return NoStoreResponses.ok(
+        return Ok.noStore(
                 codes.issue(
                         meeting,
                         request.memberIds(),
@@ -98,7 +98,7 @@ public class LetterCodeResource {
     @APIResponseSchema(CountsView.class)
     public Response count(
             @PathParam("idOrSlug") String idOrSlug, @PathParam("meetingId") UUID meetingId) {
-        return NoStoreResponses.ok(
+        return Ok.noStore(
                 CountsView.of(
                         codes.issuedByMember(guard.forMember(idOrSlug, meetingId).id()).values()));
     }

@@ -2,7 +2,6 @@ package com.rechain.dao.user.spaces.meeting.link;
 
 import com.rechain.dao.platform.domain.meeting.Meeting;
 import com.rechain.dao.platform.id.Ids;
-import com.rechain.dao.platform.problem.ProblemException;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.user.shared.web.UserProblem;
@@ -135,9 +134,8 @@ public class LetterCodes {
             return Set.of();
         }
         if (!reprint) {
-            throw new ProblemException(
-                    UserProblem.LETTER_CODE_EXISTS.with(
-                            "A new code ends the old one. Send reprint=true, or leave these members out."));
+            throw UserProblem.LETTER_CODE_EXISTS.exception(
+                    "A new code ends the old one. Send reprint=true, or leave these members out.");
         }
         Sql.of(REVOKE, now).inList(old.stream().map(Key::linkId).toList()).update(primary);
         return old.stream().map(Key::accountId).collect(Collectors.toSet());

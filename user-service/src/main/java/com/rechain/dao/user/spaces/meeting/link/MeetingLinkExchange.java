@@ -118,9 +118,8 @@ class MeetingLinkExchange {
 
     private LinkExchangeOutcome grant(PersonalLinkVerifier.Valid link, Status meeting) {
         if (meeting.isRehearsal()) {
-            throw new ProblemException(
-                    UserProblem.FULL_SIGN_IN_REQUIRED.with(
-                            "A rehearsal has no personal links. Its officers sign in."));
+            throw UserProblem.FULL_SIGN_IN_REQUIRED.exception(
+                    "A rehearsal has no personal links. Its officers sign in.");
         }
         Instant now = clock.instant();
         Optional<Instant> over = meeting.overAt();

@@ -71,9 +71,8 @@ class DeskAdmissions {
                 primary.call(c -> InvitationRows.find(c, invitationId))
                         .filter(found -> found.spaceId().equals(spaceId) && !found.isOpenLink())
                         .orElseThrow(() ->
-                                new ProblemException(
-                                        PlatformProblem.NOT_FOUND.with(
-                                                "There is no such invitation.")));
+                                PlatformProblem.NOT_FOUND.exception(
+                                        "There is no such invitation."));
         if (!invitation.isPendingAt(now)
                 || review.endInvalidAndKeepValid(spaceId, List.of(invitation)).isEmpty()) {
             return Sql.of(ACCEPTED_BY, invitationId)
@@ -133,8 +132,7 @@ class DeskAdmissions {
     }
 
     private static ProblemException closed() {
-        return new ProblemException(
-                UserProblem.INVITATION_CLOSED.with(
-                        "It has expired, or was declined, replaced or revoked. An admin can add the person."));
+        return UserProblem.INVITATION_CLOSED.exception(
+                "It has expired, or was declined, replaced or revoked. An admin can add the person.");
     }
 }

@@ -1,12 +1,12 @@
 package com.rechain.dao.user.spaces.meeting.register;
 
 import com.rechain.dao.platform.domain.meeting.Meeting;
+import com.rechain.dao.platform.http.Ok;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.paging.Cursor;
 import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.text.WrittenText;
 import com.rechain.dao.user.shared.text.PlainText;
-import com.rechain.dao.user.shared.web.NoStoreResponses;
 import com.rechain.dao.user.spaces.core.register.MemberDetails;
 import com.rechain.dao.user.spaces.core.register.MemberDetailsRepository;
 import com.rechain.dao.user.spaces.core.roster.MemberView;
@@ -108,8 +108,7 @@ public class RegisterResource {
             items.add(one.with(issued.get(one.id()), own, printsLetters));
         }
         String next = part.next() == null ? null : Cursor.encode(part.next());
-        return NoStoreResponses.ok(
-                new RegisterView(items, next, part.weightDecimals(), part.weightUnit()));
+        return Ok.noStore(new RegisterView(items, next, part.weightDecimals(), part.weightUnit()));
     }
 
     @POST

@@ -1,7 +1,7 @@
 package com.rechain.dao.user.spaces.members.ballotlink;
 
+import com.rechain.dao.platform.http.Ok;
 import com.rechain.dao.platform.http.internal.InternalOnly;
-import com.rechain.dao.user.shared.web.NoStoreResponses;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotNull;
@@ -44,7 +44,7 @@ public class InternalBallotLinkResource {
 
     @POST
     public Response links(@NotNull @Valid LinksRequest request) {
-        return NoStoreResponses.ok(
+        return Ok.noStore(
                 new LinksView(
                         links.paths(
                                 request.spaceId(),

@@ -1,9 +1,9 @@
 package com.rechain.dao.user.spaces.members.ballotlink;
 
+import com.rechain.dao.platform.http.Ok;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.user.identity.link.LinkState;
-import com.rechain.dao.user.shared.web.NoStoreResponses;
 import com.rechain.dao.user.shared.web.UserProblem;
 import com.rechain.dao.user.spaces.members.ballotlink.LinkExchangeOutcome.Granted;
 import com.rechain.dao.user.spaces.members.ballotlink.LinkExchangeOutcome.Revoked;
@@ -19,7 +19,7 @@ public final class LinkExchangeResponses {
 
     public static Response of(LinkExchangeOutcome outcome) {
         return switch (outcome) {
-            case Granted(Record access) -> NoStoreResponses.ok(access);
+            case Granted(Record access) -> Ok.noStore(access);
             case Unknown() ->
                     ProblemResponses.of(PlatformProblem.NOT_FOUND.with("There is no such link."));
             case Revoked() ->

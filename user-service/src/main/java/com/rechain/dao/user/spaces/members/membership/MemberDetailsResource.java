@@ -1,8 +1,8 @@
 package com.rechain.dao.user.spaces.members.membership;
 
+import com.rechain.dao.platform.http.Ok;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.openapi.Problems;
-import com.rechain.dao.user.shared.web.NoStoreResponses;
 import com.rechain.dao.user.spaces.core.register.MemberDetails;
 import com.rechain.dao.user.spaces.core.space.lookup.SpaceKey;
 import io.quarkus.security.Authenticated;
@@ -46,7 +46,7 @@ public class MemberDetailsResource {
     @APIResponseSchema(MemberDetails.class)
     public Response find(
             @PathParam("idOrSlug") String idOrSlug, @PathParam("personId") UUID personId) {
-        return NoStoreResponses.ok(
+        return Ok.noStore(
                 details.find(SpaceKey.parse(idOrSlug), caller.require().userId(), personId));
     }
 
@@ -61,7 +61,7 @@ public class MemberDetailsResource {
             @PathParam("idOrSlug") String idOrSlug,
             @PathParam("personId") UUID personId,
             @NotNull @Valid MemberDetails change) {
-        return NoStoreResponses.ok(
+        return Ok.noStore(
                 details.change(
                         SpaceKey.parse(idOrSlug), caller.require().userId(), personId, change));
     }

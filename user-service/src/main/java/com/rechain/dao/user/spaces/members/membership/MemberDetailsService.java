@@ -1,7 +1,6 @@
 package com.rechain.dao.user.spaces.members.membership;
 
 import com.rechain.dao.platform.problem.PlatformProblem;
-import com.rechain.dao.platform.problem.ProblemException;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.user.spaces.core.register.MemberDetails;
 import com.rechain.dao.user.spaces.core.register.MemberDetailsRepository;
@@ -69,9 +68,8 @@ class MemberDetailsService {
                                         && one.state() == InvitationState.PENDING
                                         && !one.isOpenLink())
                         .isEmpty()) {
-            throw new ProblemException(
-                    PlatformProblem.NOT_FOUND.with(
-                            "The space has no member and no unanswered personal invitation with this id."));
+            throw PlatformProblem.NOT_FOUND.exception(
+                    "The space has no member and no unanswered personal invitation with this id.");
         }
     }
 }

@@ -1,6 +1,6 @@
 package com.rechain.dao.user.spaces.personal.ownspace;
 
-import com.rechain.dao.platform.http.CacheControlValues;
+import com.rechain.dao.platform.http.Ok;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.paging.PageLimit;
 import io.quarkus.security.Authenticated;
@@ -9,7 +9,6 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
@@ -50,8 +49,6 @@ public class OwnSpacesResource {
             @QueryParam("limit") @Nullable Integer limit,
             @QueryParam("cursor") @Nullable String cursor) {
         int size = limit == null ? PageLimit.MAXIMUM : PageLimit.of(limit);
-        return Response.ok(reads.list(caller.require().userId(), size, cursor))
-                .header(HttpHeaders.CACHE_CONTROL, CacheControlValues.FOR_THE_CALLER)
-                .build();
+        return Ok.forTheCaller(reads.list(caller.require().userId(), size, cursor));
     }
 }

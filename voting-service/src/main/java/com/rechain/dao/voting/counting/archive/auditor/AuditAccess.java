@@ -61,9 +61,8 @@ public class AuditAccess {
     AuditScope requireNameAccess(@Nullable String secret) {
         AuditScope scope = link(secret).scope();
         if (!scope.showsNames()) {
-            throw new ProblemException(
-                    PlatformProblem.FORBIDDEN.with(
-                            "This link was made before links showed names. Ask an admin for a new one."));
+            throw PlatformProblem.FORBIDDEN.exception(
+                    "This link was made before links showed names. Ask an admin for a new one.");
         }
         return scope;
     }
@@ -119,8 +118,7 @@ public class AuditAccess {
     }
 
     private static ProblemException notFound() {
-        return new ProblemException(
-                PlatformProblem.NOT_FOUND.with(
-                        "This auditor's link has ended, is not complete, or does not cover this."));
+        return PlatformProblem.NOT_FOUND.exception(
+                "This auditor's link has ended, is not complete, or does not cover this.");
     }
 }

@@ -1,8 +1,8 @@
 package com.rechain.dao.voting.counting.archive.auditor;
 
+import com.rechain.dao.platform.http.Ok;
 import com.rechain.dao.platform.http.paging.Cursor;
 import com.rechain.dao.platform.openapi.Problems;
-import com.rechain.dao.voting.box.access.UncachedResponses;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.HeaderParam;
@@ -69,7 +69,7 @@ public class AuditResource {
                     @Parameter(description = AuditAccess.SECRET_DESCRIPTION)
                     @Nullable String secret) {
         AuditorLinks.Link link = access.link(secret);
-        return UncachedResponses.ok(contents.list(link.scope(), link.expiresAt()));
+        return Ok.privateNoStore(contents.list(link.scope(), link.expiresAt()));
     }
 
     @GET
@@ -87,8 +87,7 @@ public class AuditResource {
                     @Nullable String secret,
             @PathParam("id") UUID proposalId,
             @QueryParam("cursor") @Nullable String cursor) {
-        return UncachedResponses.ok(
-                names.page(access.requireClosedVote(secret, proposalId), cursor));
+        return Ok.privateNoStore(names.page(access.requireClosedVote(secret, proposalId), cursor));
     }
 
     @GET
@@ -103,7 +102,7 @@ public class AuditResource {
                     @Parameter(description = AuditAccess.SECRET_DESCRIPTION)
                     @Nullable String secret,
             @PathParam("id") UUID proposalId) {
-        return UncachedResponses.ok(minutes.collect(access.requireClosedVote(secret, proposalId)));
+        return Ok.privateNoStore(minutes.collect(access.requireClosedVote(secret, proposalId)));
     }
 
     @GET
@@ -127,7 +126,7 @@ public class AuditResource {
             after.instant(0);
             after.uuid(1);
         }
-        return UncachedResponses.ok(
+        return Ok.privateNoStore(
                 people.weightChanges(scope.spaceId(), contents.periodOfChanges(scope), cursor));
     }
 }

@@ -1,12 +1,12 @@
 package com.rechain.dao.voting.counting.archive.auditor;
 
 import com.rechain.dao.platform.domain.space.SpaceRole;
+import com.rechain.dao.platform.http.Ok;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.access.BoxAccess;
-import com.rechain.dao.voting.box.access.UncachedResponses;
 import com.rechain.dao.voting.box.space.SpaceRoles;
 import io.quarkus.security.Authenticated;
 import io.smallrye.common.annotation.RunOnVirtualThread;
@@ -95,6 +95,6 @@ public class AuditorLinkResource {
                 box ->
                         roles.checkRole(box.spaceId(), userId, SpaceRole.ADMIN, ONLY_ADMINS)
                                 .map(ProblemResponses::of)
-                                .orElseGet(() -> UncachedResponses.ok(action.apply(box))));
+                                .orElseGet(() -> Ok.privateNoStore(action.apply(box))));
     }
 }

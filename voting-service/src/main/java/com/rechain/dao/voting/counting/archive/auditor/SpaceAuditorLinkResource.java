@@ -1,9 +1,9 @@
 package com.rechain.dao.voting.counting.archive.auditor;
 
 import com.rechain.dao.platform.domain.space.SpaceRole;
+import com.rechain.dao.platform.http.Ok;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.openapi.Problems;
-import com.rechain.dao.voting.box.access.UncachedResponses;
 import com.rechain.dao.voting.box.space.SpaceRoles;
 import io.quarkus.security.Authenticated;
 import io.smallrye.common.annotation.RunOnVirtualThread;
@@ -60,7 +60,7 @@ public class SpaceAuditorLinkResource {
     @APIResponseSchema(value = LinkList.class, responseDescription = "The links, newest first")
     public Response list(@PathParam("spaceId") UUID spaceId) {
         requireAdmin(spaceId);
-        return UncachedResponses.ok(new LinkList(links.list(spaceId)));
+        return Ok.privateNoStore(new LinkList(links.list(spaceId)));
     }
 
     @POST
@@ -78,7 +78,7 @@ public class SpaceAuditorLinkResource {
     public Response preview(
             @PathParam("spaceId") UUID spaceId, @NotNull AuditScopeRequest request) {
         requireAdmin(spaceId);
-        return UncachedResponses.ok(links.preview(spaceId, request));
+        return Ok.privateNoStore(links.preview(spaceId, request));
     }
 
     @POST
@@ -95,7 +95,7 @@ public class SpaceAuditorLinkResource {
     @Problems({BAD_SCOPE, NOT_FINISHED, "state-conflict: the space has 100 links for periods"})
     public Response make(@PathParam("spaceId") UUID spaceId, @NotNull AuditScopeRequest request) {
         requireAdmin(spaceId);
-        return UncachedResponses.ok(links.make(spaceId, request));
+        return Ok.privateNoStore(links.make(spaceId, request));
     }
 
     @DELETE

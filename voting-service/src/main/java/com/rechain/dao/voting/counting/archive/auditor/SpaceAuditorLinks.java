@@ -62,10 +62,9 @@ class SpaceAuditorLinks {
                             .filter(link -> link.scope().period() != null)
                             .count()
                     >= MAX_PERIODS) {
-                throw new ProblemException(
-                        PlatformProblem.STATE_CONFLICT.with(
-                                "A space can have %d links for periods at a time. End one first."
-                                        .formatted(MAX_PERIODS)));
+                throw PlatformProblem.STATE_CONFLICT.exception(
+                        "A space can have %d links for periods at a time. End one first."
+                                .formatted(MAX_PERIODS));
             }
         }
         return links.create(scope);
@@ -122,9 +121,8 @@ class SpaceAuditorLinks {
                 && request.meetingId() == null) {
             return ofPeriod(spaceId, request.from(), request.until());
         }
-        throw new ProblemException(
-                PlatformProblem.MALFORMED_REQUEST.with(
-                        "Send either voteId, or meetingId, or both from and until."));
+        throw PlatformProblem.MALFORMED_REQUEST.exception(
+                "Send either voteId, or meetingId, or both from and until.");
     }
 
     private AuditScope ofMeeting(UUID spaceId, UUID meetingId) {
@@ -166,7 +164,6 @@ class SpaceAuditorLinks {
     }
 
     private static ProblemException notFound(String what) {
-        return new ProblemException(
-                PlatformProblem.NOT_FOUND.with("The space has no such " + what + "."));
+        return PlatformProblem.NOT_FOUND.exception("The space has no such " + what + ".");
     }
 }

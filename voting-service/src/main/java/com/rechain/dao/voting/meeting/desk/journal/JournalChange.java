@@ -1,6 +1,5 @@
 package com.rechain.dao.voting.meeting.desk.journal;
 
-import com.rechain.dao.platform.problem.ProblemException;
 import com.rechain.dao.tally.meeting.JournalLine;
 import com.rechain.dao.voting.VotingProblem;
 import com.rechain.dao.voting.box.meeting.CheckInDeskState;
@@ -69,17 +68,15 @@ public final class JournalChange {
      */
     public void requireNoCorrection() {
         if (draft.added().stream().anyMatch(JournalEntry::isCorrection)) {
-            throw new ProblemException(
-                    VotingProblem.SECOND_OFFICER_NEEDED.with(
-                            "This line would change a vote. Send it with mayWait, and let another officer confirm it."));
+            throw VotingProblem.SECOND_OFFICER_NEEDED.exception(
+                    "This line would change a vote. Send it with mayWait, and let another officer confirm it.");
         }
     }
 
     public void join() {
         if (!floor.canJoin(now)) {
-            throw new ProblemException(
-                    VotingProblem.JOIN_CLOSED.with(
-                            "You can join an online or hybrid meeting from an hour before its start until its end. In a hall, the desk checks you in."));
+            throw VotingProblem.JOIN_CLOSED.exception(
+                    "You can join an online or hybrid meeting from an hour before its start until its end. In a hall, the desk checks you in.");
         }
         checkIn(by);
     }
@@ -150,16 +147,14 @@ public final class JournalChange {
         JournalEntry entry =
                 draft.waiting(number)
                         .orElseThrow(() ->
-                                new ProblemException(
-                                        VotingProblem.PROXY_CHANGED.with(
-                                                "Entry %d does not wait for a confirmation. Read the desk again."
-                                                        .formatted(number))));
+                                VotingProblem.PROXY_CHANGED.exception(
+                                        "Entry %d does not wait for a confirmation. Read the desk again."
+                                                .formatted(number)));
         JournalLine entered = entry.line();
         if (entered.by().equals(by)) {
-            throw new ProblemException(
-                    VotingProblem.SECOND_OFFICER_NEEDED.with(
-                            "You have made entry %d, so another officer must confirm it."
-                                    .formatted(number)));
+            throw VotingProblem.SECOND_OFFICER_NEEDED.exception(
+                    "You have made entry %d, so another officer must confirm it."
+                            .formatted(number));
         }
         JournalLine confirmed =
                 new JournalLine(

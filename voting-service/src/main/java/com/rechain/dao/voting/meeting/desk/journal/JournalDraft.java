@@ -1,6 +1,5 @@
 package com.rechain.dao.voting.meeting.desk.journal;
 
-import com.rechain.dao.platform.problem.ProblemException;
 import com.rechain.dao.tally.meeting.JournalLine;
 import com.rechain.dao.voting.VotingProblem;
 import com.rechain.dao.voting.box.meeting.CheckInDeskState;
@@ -109,10 +108,9 @@ final class JournalDraft {
     void add(JournalEntry entry) {
         if (desk.size() >= MAX_ENTRIES
                 || (entry.memberId().equals(by) && ownEntries() >= MAX_OWN_ENTRIES)) {
-            throw new ProblemException(
-                    VotingProblem.JOURNAL_FULL.with(
-                            "A journal takes %d entries, and %d that members make about themselves. Ask the desk."
-                                    .formatted(MAX_ENTRIES, MAX_OWN_ENTRIES)));
+            throw VotingProblem.JOURNAL_FULL.exception(
+                    "A journal takes %d entries, and %d that members make about themselves. Ask the desk."
+                            .formatted(MAX_ENTRIES, MAX_OWN_ENTRIES));
         }
         added.add(entry);
     }

@@ -1,7 +1,6 @@
 package com.rechain.dao.voting.meeting.desk.journal;
 
 import com.rechain.dao.platform.problem.PlatformProblem;
-import com.rechain.dao.platform.problem.ProblemException;
 import com.rechain.dao.tally.meeting.JournalLine;
 import com.rechain.dao.tally.meeting.JournalLine.Kind;
 import com.rechain.dao.voting.VotingProblem;
@@ -55,14 +54,12 @@ final class JournalUndo {
     void requireAllowed(UUID officer) {
         UUID onlyBy = act.onlyBy();
         if (onlyBy != null && !onlyBy.equals(officer)) {
-            throw new ProblemException(
-                    PlatformProblem.FORBIDDEN.with(
-                            "Only the person who has made this entry can undo it. Discard it if it waits, or else make a new entry."));
+            throw PlatformProblem.FORBIDDEN.exception(
+                    "Only the person who has made this entry can undo it. Discard it if it waits, or else make a new entry.");
         }
         if (act.isPending() && !laterActs.isEmpty()) {
-            throw new ProblemException(
-                    VotingProblem.PROXY_CHANGED.with(
-                            "The member has later entries. Undo those first, or discard this one if it waits."));
+            throw VotingProblem.PROXY_CHANGED.exception(
+                    "The member has later entries. Undo those first, or discard this one if it waits.");
         }
     }
 

@@ -45,9 +45,8 @@ public class ListAccess {
                 roster.role(space.id(), callerId)
                         .filter(SpaceRole::isOwnerOrAdmin)
                         .orElseThrow(() ->
-                                new ProblemException(
-                                        PlatformProblem.FORBIDDEN.with(
-                                                "Only owners and admins may invite people and set weights.")));
+                                PlatformProblem.FORBIDDEN.exception(
+                                        "Only owners and admins may invite people and set weights."));
         return new Editor(callerId, role, space);
     }
 
@@ -61,9 +60,8 @@ public class ListAccess {
                 primary.call(c -> WeightScaleRows.lockShared(c, before.space().id())).decimals();
         Editor editor = require(key, before.accountId());
         if (decimals != before.space().weightDecimals()) {
-            throw new ProblemException(
-                    PlatformProblem.STATE_CONFLICT.with(
-                            "The decimals of the space have just changed. Send the list again."));
+            throw PlatformProblem.STATE_CONFLICT.exception(
+                    "The decimals of the space have just changed. Send the list again.");
         }
         return editor;
     }

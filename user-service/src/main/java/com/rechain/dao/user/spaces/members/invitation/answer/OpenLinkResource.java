@@ -1,6 +1,6 @@
 package com.rechain.dao.user.spaces.members.invitation.answer;
 
-import com.rechain.dao.platform.http.CacheControlValues;
+import com.rechain.dao.platform.http.Ok;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.openapi.Problems;
@@ -13,7 +13,6 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import org.eclipse.microprofile.openapi.annotations.Operation;
@@ -48,10 +47,7 @@ public class OpenLinkResource {
     @Problems("not-found: no link that can still be used")
     public Response show(@PathParam("token") String token) {
         return reads.byLink(token)
-                .map(offer ->
-                        Response.ok(offer)
-                                .header(HttpHeaders.CACHE_CONTROL, CacheControlValues.NO_STORE)
-                                .build())
+                .map(offer -> Ok.privateNoStore(offer))
                 .orElseGet(() ->
                         ProblemResponses.of(
                                 PlatformProblem.NOT_FOUND.with(

@@ -129,14 +129,12 @@ class TakeoverInvitations {
             throw addressOfAnotherMember();
         }
         if (state == MembershipState.BANNED) {
-            throw new ProblemException(
-                    UserProblem.USER_BANNED.with(
-                            "Lift the ban of the person with this address first."));
+            throw UserProblem.USER_BANNED.exception(
+                    "Lift the ban of the person with this address first.");
         }
         if (assessment.valid(to).isPresent()) {
-            throw new ProblemException(
-                    UserProblem.ALREADY_INVITED.with(
-                            "If that invitation is for the same person, take it back first. If it is for a partner, enter the address as a shared one."));
+            throw UserProblem.ALREADY_INVITED.exception(
+                    "If that invitation is for the same person, take it back first. If it is for a partner, enter the address as a shared one.");
         }
     }
 
@@ -146,8 +144,7 @@ class TakeoverInvitations {
     }
 
     private static ProblemException addressOfAnotherMember() {
-        return new ProblemException(
-                UserProblem.ALREADY_MEMBER.with(
-                        "Another member has this address. Enter it as a shared address instead."));
+        return UserProblem.ALREADY_MEMBER.exception(
+                "Another member has this address. Enter it as a shared address instead.");
     }
 }

@@ -1,6 +1,6 @@
 package com.rechain.dao.user.spaces.voting.electorate.invitee;
 
-import com.rechain.dao.platform.http.CacheControlValues;
+import com.rechain.dao.platform.http.Ok;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.openapi.Problems;
@@ -15,7 +15,6 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
@@ -64,8 +63,6 @@ public class ElectorateSizeResource {
                     PlatformProblem.FORBIDDEN.with(
                             "Only members may see how many people can vote."));
         }
-        return Response.ok(space.kind().select(sizesByKind).size(space))
-                .header(HttpHeaders.CACHE_CONTROL, CacheControlValues.FOR_THE_CALLER)
-                .build();
+        return Ok.forTheCaller(space.kind().select(sizesByKind).size(space));
     }
 }
