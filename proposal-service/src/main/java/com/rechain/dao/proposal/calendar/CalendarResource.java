@@ -4,13 +4,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.rechain.dao.platform.domain.space.SpaceRole;
 import com.rechain.dao.platform.http.CacheControlValues;
-import com.rechain.dao.platform.http.Etags;
 import com.rechain.dao.platform.http.Ok;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.openapi.FileResponse;
 import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.problem.PlatformProblem;
+import com.rechain.dao.platform.request.Etags;
 import com.rechain.dao.platform.request.IfNoneMatch;
 import com.rechain.dao.proposal.ProposalProblem;
 import com.rechain.dao.proposal.proposal.access.ProposalAccess;

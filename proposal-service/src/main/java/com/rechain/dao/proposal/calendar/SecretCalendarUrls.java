@@ -2,16 +2,16 @@ package com.rechain.dao.proposal.calendar;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.rechain.dao.platform.encoding.Base64Url;
 import com.rechain.dao.platform.encoding.Digests;
+import com.rechain.dao.platform.security.RandomBytes;
 import com.rechain.dao.platform.storage.replica.PrimaryFirstReads;
 import com.rechain.dao.platform.storage.sql.Columns;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
 import jakarta.enterprise.context.ApplicationScoped;
-import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Instant;
-import java.util.Base64;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -27,7 +27,6 @@ public class SecretCalendarUrls {
     private static final String FIND =
             "SELECT space_id, user_id, created_at FROM calendar_address WHERE key_hash = ?";
 
-    private final SecureRandom random = new SecureRandom();
     private final Primary primary;
     private final PrimaryFirstReads reads;
     private final Clock clock;
@@ -43,9 +42,7 @@ public class SecretCalendarUrls {
 
     /** Creates a new key, which replaces the member's previous key for this space. */
     String renew(UUID spaceId, UUID userId) {
-        byte[] bytes = new byte[KEY_BYTES];
-        random.nextBytes(bytes);
-        String key = Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
+        String key = Base64Url.encode(RandomBytes.next(KEY_BYTES));
         Sql.of(STORE, spaceId, userId, hash(key), clock.instant()).update(primary);
         return key;
     }

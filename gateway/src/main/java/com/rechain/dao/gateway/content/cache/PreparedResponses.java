@@ -5,7 +5,7 @@ import com.rechain.dao.gateway.request.http.Call;
 import com.rechain.dao.gateway.request.http.GatewayResponses;
 import com.rechain.dao.gateway.request.http.ResponseHeaders;
 import com.rechain.dao.gateway.request.http.header.DroppedHeaders;
-import com.rechain.dao.gateway.request.http.header.EntityTags;
+import com.rechain.dao.platform.request.Etags;
 import io.vertx.core.MultiMap;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
@@ -35,7 +35,7 @@ final class PreparedResponses {
         ResponseHeaders.addFixed(passed);
         passed.remove(HttpHeaders.AGE);
         if (status == 200 && !passed.contains(HttpHeaders.ETAG)) {
-            passed.set(HttpHeaders.ETAG, EntityTags.of(body));
+            passed.set(HttpHeaders.ETAG, Etags.of(body.getBytes()));
         }
         passed.set(HttpHeaders.CONTENT_LENGTH, Integer.toString(body.length()));
         MultiMap full = optimized(passed);

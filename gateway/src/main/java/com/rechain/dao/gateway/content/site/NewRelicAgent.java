@@ -3,10 +3,10 @@ package com.rechain.dao.gateway.content.site;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.rechain.dao.gateway.PackedFiles;
 import com.rechain.dao.gateway.content.site.brand.SiteFiles;
-import com.rechain.dao.gateway.request.http.header.EntityTags;
-import io.vertx.core.buffer.Buffer;
+import com.rechain.dao.platform.request.Etags;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Optional;
 
@@ -84,7 +84,7 @@ public final class NewRelicAgent {
         files.put(WebApp.DOCUMENT, document);
         files.put(SCRIPT, script());
         // Changes the service worker, because browsers cache the document until it changes.
-        String version = EntityTags.of(Buffer.buffer(document + policy()));
+        String version = Etags.of((document + policy()).getBytes(StandardCharsets.UTF_8));
         files.change(WebApp.WORKER, code -> code + "\n// " + version);
         return files.all();
     }

@@ -4,10 +4,9 @@ import com.rechain.dao.gateway.request.http.Call;
 import com.rechain.dao.gateway.request.http.GatewayResponses;
 import com.rechain.dao.gateway.request.http.LocalPage;
 import com.rechain.dao.gateway.request.http.header.AcceptedCodings;
-import com.rechain.dao.gateway.request.http.header.EntityTags;
+import com.rechain.dao.platform.request.Etags;
 import com.rechain.dao.platform.request.IfNoneMatch;
 import io.vertx.core.MultiMap;
-import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -133,7 +132,7 @@ final class WebFile implements LocalPage {
     /** The file in one content encoding. Each has its own ETag, because its bytes differ. */
     record Variant(@Nullable String coding, byte[] content, String tag) {
         Variant(@Nullable String coding, byte[] content) {
-            this(coding, content, EntityTags.of(Buffer.buffer(content)));
+            this(coding, content, Etags.of(content));
         }
     }
 }

@@ -3,6 +3,7 @@ package com.rechain.dao.media.delivery.address;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.rechain.dao.media.MediaConfig;
+import com.rechain.dao.platform.encoding.Base64Url;
 import com.rechain.dao.platform.encoding.Digests;
 import com.rechain.dao.platform.file.FileKey;
 import com.rechain.dao.platform.runtime.InternalConfig;
@@ -12,7 +13,6 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.Base64;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -66,8 +66,6 @@ public class DownloadUrlSigner {
     }
 
     private String signature(FileKey file, long until) {
-        return Base64.getUrlEncoder()
-                .withoutPadding()
-                .encodeToString(Digests.hmacSha256(key, (file + "\n" + until).getBytes(UTF_8)));
+        return Base64Url.encode(Digests.hmacSha256(key, (file + "\n" + until).getBytes(UTF_8)));
     }
 }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.rechain.dao.notification.mail.phrase.Language;
 import com.rechain.dao.notification.news.preference.NotificationKind;
+import com.rechain.dao.platform.encoding.Base64Url;
 import com.rechain.dao.platform.encoding.Digests;
 import com.rechain.dao.platform.runtime.InternalConfig;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -58,7 +59,7 @@ public class UnsubscribeLinks {
         byte[] text = content.getBytes(UTF_8);
         byte[] signed = Arrays.copyOf(signature(text), SIGNATURE_BYTES + text.length);
         System.arraycopy(text, 0, signed, SIGNATURE_BYTES, text.length);
-        return Base64.getUrlEncoder().withoutPadding().encodeToString(signed);
+        return Base64Url.encode(signed);
     }
 
     /** Parses a link's token; empty if it is malformed or its signature is wrong. */

@@ -1,6 +1,6 @@
 package com.rechain.dao.notification.routing.intake;
 
-import static com.rechain.dao.notification.routing.intake.EventFields.required;
+import static com.rechain.dao.platform.background.event.EventFields.required;
 
 import com.rechain.dao.notification.facts.copy.SpaceTimeZones;
 import com.rechain.dao.platform.background.event.Event;

@@ -4,6 +4,7 @@ import com.rechain.dao.notification.news.feed.ChangedValue;
 import com.rechain.dao.notification.news.feed.NotificationEvent;
 import com.rechain.dao.notification.news.feed.Variant;
 import com.rechain.dao.notification.news.preference.NotificationKind;
+import com.rechain.dao.platform.background.event.EventFields;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

@@ -131,7 +131,7 @@ public class TurnoutResource {
     }
 
     private static Response okOrNotBegun(Optional<?> view) {
-        return view.map(found -> Ok.privateNoStore(found))
+        return view.map(Ok::privateNoStore)
                 .orElseGet(() ->
                         ProblemResponses.of(
                                 PlatformProblem.STATE_CONFLICT.with("Voting has not begun.")));

@@ -1,4 +1,4 @@
-/** Hashes and JSON, without the checked exceptions that no caller can handle. */
+/** Hashes, base64url and JSON, without the checked exceptions that no caller can handle. */
 @NullMarked
 package com.rechain.dao.platform.encoding;
 

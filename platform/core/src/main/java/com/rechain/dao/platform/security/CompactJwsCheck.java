@@ -1,5 +1,6 @@
 package com.rechain.dao.platform.security;
 
+import com.rechain.dao.platform.encoding.Base64Url;
 import java.util.Base64;
 
 /**
@@ -42,6 +43,6 @@ final class CompactJwsCheck {
             return false;
         }
         byte[] bytes = Base64.getUrlDecoder().decode(part);
-        return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes).equals(part);
+        return Base64Url.encode(bytes).equals(part);
     }
 }

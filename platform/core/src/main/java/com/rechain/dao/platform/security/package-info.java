@@ -1,4 +1,4 @@
-/** Verifies access tokens: keys, signatures, claims and ended sessions. */
+/** Verifies access tokens (keys, signatures, claims, ended sessions), and makes random bytes. */
 @NullMarked
 package com.rechain.dao.platform.security;
 

@@ -1,9 +1,10 @@
 package com.rechain.dao.proposal.meeting.conduct;
 
+import static com.rechain.dao.platform.background.event.EventFields.required;
+
 import com.rechain.dao.platform.background.event.Event;
 import com.rechain.dao.platform.background.event.EventHandler;
 import com.rechain.dao.platform.background.event.EventPayloads;
-import com.rechain.dao.platform.background.event.PoisonEventException;
 import com.rechain.dao.platform.background.event.outbox.Outbox;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Instant;
@@ -44,10 +45,7 @@ public class ProxyEventRelay implements EventHandler {
     @Override
     public void handle(Event event) {
         ProxyChanged proxy = payloads.read(event, ProxyChanged.class);
-        UUID meetingId = proxy.meetingId();
-        if (meetingId == null) {
-            throw new PoisonEventException("it has no meetingId");
-        }
+        UUID meetingId = required(proxy.meetingId(), "meetingId");
         outbox.append("meeting.proxy-announced.v1", meetingId, proxy);
     }
 }

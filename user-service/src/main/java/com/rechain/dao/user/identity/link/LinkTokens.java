@@ -1,9 +1,10 @@
 package com.rechain.dao.user.identity.link;
 
+import com.rechain.dao.platform.encoding.Base64Url;
 import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.platform.runtime.InternalConfig;
+import com.rechain.dao.platform.security.RandomBytes;
 import com.rechain.dao.user.identity.password.HmacSha256;
-import com.rechain.dao.user.shared.security.RandomBytes;
 import jakarta.inject.Singleton;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -72,7 +73,7 @@ public class LinkTokens {
     private String token(UUID linkId, byte[] subject) {
         byte[] token = Arrays.copyOf(Ids.toBytes(linkId), 2 * HALF_TOKEN_BYTES);
         System.arraycopy(signature(linkId, subject), 0, token, HALF_TOKEN_BYTES, HALF_TOKEN_BYTES);
-        return Base64.getUrlEncoder().withoutPadding().encodeToString(token);
+        return Base64Url.encode(token);
     }
 
     private Optional<UUID> linkId(String token, byte[] subject) {

@@ -1,5 +1,6 @@
 package com.rechain.dao.user.identity.passkey;
 
+import com.rechain.dao.platform.encoding.Base64Url;
 import com.rechain.dao.user.identity.credential.method.SignInMethod;
 import com.rechain.dao.user.identity.passkey.browser.CredentialDescriptor;
 import com.rechain.dao.user.identity.passkey.browser.RequestOptions;
@@ -59,7 +60,7 @@ public class PasskeyChecks implements SignInMethod {
             List<CredentialDescriptor> passkeys,
             String userVerification) {
         return new RequestOptions(
-                CredentialDescriptor.base64(challenge),
+                Base64Url.encode(challenge),
                 TIMEOUT.toMillis(),
                 party.id(),
                 passkeys,

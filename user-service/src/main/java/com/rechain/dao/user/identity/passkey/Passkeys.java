@@ -2,6 +2,7 @@ package com.rechain.dao.user.identity.passkey;
 
 import com.rechain.dao.platform.brand.BrandConfig;
 import com.rechain.dao.platform.brand.BrandName;
+import com.rechain.dao.platform.encoding.Base64Url;
 import com.rechain.dao.platform.http.auth.Caller;
 import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.platform.storage.sql.UniqueKey;
@@ -19,7 +20,6 @@ import com.rechain.dao.user.identity.passkey.AddPasskeyOutcome.Taken;
 import com.rechain.dao.user.identity.passkey.AddPasskeyOutcome.TooMany;
 import com.rechain.dao.user.identity.passkey.AddPasskeyOutcome.Unavailable;
 import com.rechain.dao.user.identity.passkey.browser.CreationOptions;
-import com.rechain.dao.user.identity.passkey.browser.CredentialDescriptor;
 import com.rechain.dao.user.identity.passkey.verification.Passkey;
 import com.rechain.dao.user.identity.passkey.verification.PasskeyVerifier;
 import com.rechain.dao.user.identity.passkey.verification.RelyingParty;
@@ -88,10 +88,8 @@ class Passkeys {
         return new CreationOptions(
                 new CreationOptions.Party(relyingParty.id(), platformName),
                 new CreationOptions.User(
-                        CredentialDescriptor.base64(Ids.toBytes(accountId)),
-                        caller.handle(),
-                        displayName),
-                CredentialDescriptor.base64(challenges.make(purpose(accountId))),
+                        Base64Url.encode(Ids.toBytes(accountId)), caller.handle(), displayName),
+                Base64Url.encode(challenges.make(purpose(accountId))),
                 PasskeyVerifier.algorithms().stream()
                         .map(number -> new CreationOptions.Algorithm("public-key", number))
                         .toList(),

@@ -1,6 +1,6 @@
 package com.rechain.dao.user.identity.password;
 
-import com.rechain.dao.user.shared.security.RandomBytes;
+import com.rechain.dao.platform.security.RandomBytes;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.nio.charset.StandardCharsets;
 import java.text.Normalizer;

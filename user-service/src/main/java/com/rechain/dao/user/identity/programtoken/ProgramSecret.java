@@ -1,9 +1,9 @@
 package com.rechain.dao.user.identity.programtoken;
 
+import com.rechain.dao.platform.encoding.Base64Url;
+import com.rechain.dao.platform.security.RandomBytes;
 import com.rechain.dao.tally.json.Sha256;
-import com.rechain.dao.user.shared.security.RandomBytes;
 import java.nio.charset.StandardCharsets;
-import java.util.Base64;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -18,8 +18,7 @@ record ProgramSecret(String text) {
 
     static ProgramSecret make() {
         byte[] bytes = RandomBytes.next(RANDOM_BYTES);
-        return new ProgramSecret(
-                PREFIX + Base64.getUrlEncoder().withoutPadding().encodeToString(bytes));
+        return new ProgramSecret(PREFIX + Base64Url.encode(bytes));
     }
 
     /** The token in {@code text}; empty if the text does not have the form of one. */

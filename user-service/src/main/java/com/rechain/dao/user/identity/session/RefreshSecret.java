@@ -1,9 +1,9 @@
 package com.rechain.dao.user.identity.session;
 
+import com.rechain.dao.platform.encoding.Base64Url;
+import com.rechain.dao.platform.security.RandomBytes;
 import com.rechain.dao.tally.json.Sha256;
-import com.rechain.dao.user.shared.security.RandomBytes;
 import java.nio.charset.StandardCharsets;
-import java.util.Base64;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -14,7 +14,7 @@ public record RefreshSecret(String text) {
 
     static RefreshSecret make() {
         byte[] bytes = RandomBytes.next(RANDOM_BYTES);
-        return new RefreshSecret(Base64.getUrlEncoder().withoutPadding().encodeToString(bytes));
+        return new RefreshSecret(Base64Url.encode(bytes));
     }
 
     /** The token in {@code text}; empty if the text does not have the form of one. */

@@ -1,5 +1,6 @@
 package com.rechain.dao.user.identity.token;
 
+import com.rechain.dao.platform.encoding.Base64Url;
 import com.rechain.dao.tally.json.Sha256;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -11,7 +12,6 @@ import java.security.PublicKey;
 import java.security.interfaces.RSAPublicKey;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.security.spec.X509EncodedKeySpec;
-import java.util.Base64;
 import org.jose4j.jwk.RsaJsonWebKey;
 
 /** Generates, names and parses RSA keys. */
@@ -56,6 +56,6 @@ final class KeyPairs {
     /** A strong entity tag for published keys. */
     static String entityTag(String json) {
         byte[] hash = Sha256.of(json.getBytes(StandardCharsets.UTF_8));
-        return "\"" + Base64.getUrlEncoder().withoutPadding().encodeToString(hash) + "\"";
+        return "\"" + Base64Url.encode(hash) + "\"";
     }
 }

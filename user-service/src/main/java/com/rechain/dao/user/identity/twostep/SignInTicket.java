@@ -1,5 +1,6 @@
 package com.rechain.dao.user.identity.twostep;
 
+import com.rechain.dao.platform.encoding.Base64Url;
 import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.user.identity.secondfactor.proof.OneTimeTokens;
 import java.nio.ByteBuffer;
@@ -40,7 +41,7 @@ record SignInTicket(UUID accountId, byte[] token) {
     }
 
     String text() {
-        return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes());
+        return Base64Url.encode(bytes());
     }
 
     /** Leaves the token out, so that no log has it. */

@@ -1,5 +1,6 @@
 package com.rechain.dao.user.shared.security;
 
+import com.rechain.dao.platform.security.RandomBytes;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.util.Arrays;

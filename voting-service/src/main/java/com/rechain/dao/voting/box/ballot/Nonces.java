@@ -1,6 +1,6 @@
 package com.rechain.dao.voting.box.ballot;
 
-import java.security.SecureRandom;
+import com.rechain.dao.platform.security.RandomBytes;
 import java.util.HexFormat;
 
 /**
@@ -8,14 +8,10 @@ import java.util.HexFormat;
  * compare them with the published hash of a hidden ballot.
  */
 final class Nonces {
-    private static final SecureRandom RANDOM = new SecureRandom();
-
     private Nonces() {}
 
     /** 128 random bits as 32 hexadecimal digits. */
     static String next() {
-        byte[] nonce = new byte[16];
-        RANDOM.nextBytes(nonce);
-        return HexFormat.of().formatHex(nonce);
+        return HexFormat.of().formatHex(RandomBytes.next(16));
     }
 }

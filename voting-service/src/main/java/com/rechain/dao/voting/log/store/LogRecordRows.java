@@ -1,10 +1,10 @@
 package com.rechain.dao.voting.log.store;
 
+import com.rechain.dao.platform.security.RandomBytes;
 import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.tally.json.Sha256;
 import com.rechain.dao.tally.log.LogEntry;
 import com.rechain.dao.tally.record.VoteRecord;
-import java.security.SecureRandom;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.HexFormat;
@@ -14,7 +14,6 @@ import java.util.UUID;
 
 /** Stores the texts (records) of a vote's steps, whose hashes go into the public log. */
 public final class LogRecordRows {
-    private static final SecureRandom RANDOM = new SecureRandom();
     private static final String ADD =
             "INSERT INTO log_record (proposal_id, record_hash, kind, document) VALUES (?, ?, ?, ?)";
     private static final String HASH_BY_KIND =
@@ -30,8 +29,7 @@ public final class LogRecordRows {
      * the step that it records.
      */
     public static String append(Connection connection, VoteRecord record) throws SQLException {
-        byte[] salt = new byte[16];
-        RANDOM.nextBytes(salt);
+        byte[] salt = RandomBytes.next(16);
         String document = record.canonical(HexFormat.of().formatHex(salt));
         String hash = Sha256.hex(document);
         Sql.of(ADD, record.proposalId(), HexFormat.of().parseHex(hash), record.kind(), document)

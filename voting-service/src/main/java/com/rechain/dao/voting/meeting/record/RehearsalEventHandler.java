@@ -1,9 +1,10 @@
 package com.rechain.dao.voting.meeting.record;
 
+import static com.rechain.dao.platform.background.event.EventFields.required;
+
 import com.rechain.dao.platform.background.event.Event;
 import com.rechain.dao.platform.background.event.EventHandler;
 import com.rechain.dao.platform.background.event.EventPayloads;
-import com.rechain.dao.platform.background.event.PoisonEventException;
 import com.rechain.dao.platform.cache.Invalidations;
 import com.rechain.dao.platform.domain.meeting.Meeting;
 import com.rechain.dao.platform.domain.meeting.MeetingVote;
@@ -91,10 +92,8 @@ class RehearsalEventHandler implements EventHandler {
 
     @Override
     public void handle(Event event) {
-        UUID meetingId = payloads.read(event, RehearsalDeleted.class).meetingId();
-        if (meetingId == null) {
-            throw new PoisonEventException("it has no meetingId");
-        }
+        UUID meetingId =
+                required(payloads.read(event, RehearsalDeleted.class).meetingId(), "meetingId");
         floors.findStoredCopy(meetingId).filter(Meeting::isRehearsal).ifPresent(this::delete);
     }
 

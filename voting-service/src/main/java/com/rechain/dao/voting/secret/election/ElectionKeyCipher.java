@@ -4,12 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.platform.runtime.InternalConfig;
+import com.rechain.dao.platform.security.RandomBytes;
 import com.rechain.dao.tally.json.Sha256;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
-import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -22,7 +22,6 @@ import javax.crypto.spec.SecretKeySpec;
 /** Encrypts election keys with a configured secret, so that no database or backup exposes them. */
 @ApplicationScoped
 public class ElectionKeyCipher {
-    private static final SecureRandom RANDOM = new SecureRandom();
     private static final int NONCE_BYTES = 12;
     private static final int KEY_BITS = 256;
 
@@ -42,8 +41,7 @@ public class ElectionKeyCipher {
     }
 
     byte[] seal(UUID proposalId, ElectionKeys keys) {
-        byte[] nonce = new byte[NONCE_BYTES];
-        RANDOM.nextBytes(nonce);
+        byte[] nonce = RandomBytes.next(NONCE_BYTES);
         byte[] both = keys.serverKey().shiftLeft(KEY_BITS).or(keys.credentialSeed()).toByteArray();
         byte[] sealed =
                 apply(Cipher.ENCRYPT_MODE, encryptionKeys.getFirst(), proposalId, nonce, both)

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.rechain.dao.platform.cache.CacheRegistry;
 import com.rechain.dao.platform.cache.spec.CacheSpec;
 import com.rechain.dao.platform.encoding.UncheckedJson;
-import com.rechain.dao.platform.http.Etags;
+import com.rechain.dao.platform.request.Etags;
 import com.rechain.dao.platform.storage.replica.freshness.Freshness;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Clock;

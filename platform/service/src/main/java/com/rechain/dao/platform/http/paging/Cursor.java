@@ -1,5 +1,6 @@
 package com.rechain.dao.platform.http.paging;
 
+import com.rechain.dao.platform.encoding.Base64Url;
 import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.problem.ProblemException;
@@ -35,9 +36,7 @@ public final class Cursor {
     /** The cursor that continues after the row with this key. Instants keep their microseconds. */
     public static String encode(Object... parts) {
         String text = Stream.of(parts).map(Cursor::text).collect(Collectors.joining(SEPARATOR));
-        return Base64.getUrlEncoder()
-                .withoutPadding()
-                .encodeToString(text.getBytes(StandardCharsets.UTF_8));
+        return Base64Url.encode(text.getBytes(StandardCharsets.UTF_8));
     }
 
     /**

@@ -2,8 +2,8 @@ package com.rechain.dao.platform.cache.redis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.rechain.dao.platform.http.Etags;
 import com.rechain.dao.platform.lease.InvalidationMessage;
+import com.rechain.dao.platform.request.Etags;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

@@ -1,9 +1,10 @@
 package com.rechain.dao.proposal.proposal.lifecycle.voting;
 
+import static com.rechain.dao.platform.background.event.EventFields.required;
+
 import com.rechain.dao.platform.background.event.Event;
 import com.rechain.dao.platform.background.event.EventHandler;
 import com.rechain.dao.platform.background.event.EventPayloads;
-import com.rechain.dao.platform.background.event.PoisonEventException;
 import com.rechain.dao.platform.background.event.outbox.Outbox;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Instant;
@@ -40,10 +41,7 @@ public class LinkBallotEventHandler implements EventHandler {
     @Override
     public void handle(Event event) {
         LinkBallot ballot = payloads.read(event, LinkBallot.class);
-        UUID proposalId = ballot.proposalId();
-        if (proposalId == null) {
-            throw new PoisonEventException("it has no proposalId");
-        }
+        UUID proposalId = required(ballot.proposalId(), "proposalId");
         outbox.append("proposal.voted-by-link.v1", proposalId, ballot);
     }
 }

@@ -1,5 +1,7 @@
 package com.rechain.dao.proposal.proposal.lifecycle.voting;
 
+import static com.rechain.dao.platform.background.event.EventFields.required;
+
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.rechain.dao.platform.background.event.Event;
 import com.rechain.dao.platform.background.event.EventHandler;
@@ -83,10 +85,7 @@ public class SecretVoteEventHandler implements EventHandler {
     }
 
     private void cancel(VoteFailed failed) {
-        UUID proposalId = failed.proposalId();
-        if (proposalId == null) {
-            throw new PoisonEventException("it has no proposalId");
-        }
+        UUID proposalId = required(failed.proposalId(), "proposalId");
         String reason =
                 switch (String.valueOf(failed.reason())) {
                     case "TOO_LARGE" ->

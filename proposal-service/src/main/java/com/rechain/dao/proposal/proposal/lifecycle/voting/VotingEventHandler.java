@@ -1,5 +1,7 @@
 package com.rechain.dao.proposal.proposal.lifecycle.voting;
 
+import static com.rechain.dao.platform.background.event.EventFields.required;
+
 import com.rechain.dao.platform.background.event.Event;
 import com.rechain.dao.platform.background.event.EventHandler;
 import com.rechain.dao.platform.background.event.EventPayloads;
@@ -180,12 +182,5 @@ public class VotingEventHandler implements EventHandler {
         return proposals
                 .lock(id)
                 .orElseThrow(() -> new PoisonEventException("there is no proposal " + id));
-    }
-
-    private static <T> T required(@Nullable T value, String field) {
-        if (value == null) {
-            throw new PoisonEventException("it has no " + field);
-        }
-        return value;
     }
 }

@@ -1,5 +1,6 @@
 package com.rechain.dao.user.identity.login.cookie;
 
+import com.rechain.dao.platform.encoding.Base64Url;
 import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.user.identity.account.lookup.AccountView;
 import com.rechain.dao.user.identity.mail.MailNotice;
@@ -17,7 +18,6 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -107,6 +107,6 @@ public class KnownDevices {
 
     private String mark(UUID accountId) {
         byte[] mark = Arrays.copyOf(marks.of(Ids.toBytes(accountId)), MARK_BYTES);
-        return Base64.getUrlEncoder().withoutPadding().encodeToString(mark);
+        return Base64Url.encode(mark);
     }
 }

@@ -1,9 +1,10 @@
 package com.rechain.dao.user.identity.oidc.proof;
 
+import com.rechain.dao.platform.encoding.Base64Url;
+import com.rechain.dao.platform.security.RandomBytes;
 import com.rechain.dao.user.identity.oidc.provider.SignInAttempt;
 import com.rechain.dao.user.identity.password.HmacSha256;
 import com.rechain.dao.user.identity.token.TokenConfig;
-import com.rechain.dao.user.shared.security.RandomBytes;
 import jakarta.inject.Singleton;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -61,7 +62,7 @@ class SignInAttempts {
 
     private SignInAttempt of(byte[] ticket) {
         return new SignInAttempt(
-                text(ticket),
+                Base64Url.encode(ticket),
                 deriveFromTicket("state", ticket),
                 deriveFromTicket("nonce", ticket),
                 deriveFromTicket("verifier", ticket),
@@ -70,15 +71,11 @@ class SignInAttempts {
 
     private String deriveFromTicket(String name, byte[] ticket) {
         byte[] purpose = name.getBytes(StandardCharsets.US_ASCII);
-        return text(
+        return Base64Url.encode(
                 hmac.of(
                         ByteBuffer.allocate(ticket.length + purpose.length)
                                 .put(ticket)
                                 .put(purpose)
                                 .array()));
-    }
-
-    private static String text(byte[] bytes) {
-        return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
     }
 }

@@ -1,9 +1,9 @@
 package com.rechain.dao.user.identity.oidc.provider;
 
+import com.rechain.dao.platform.encoding.Base64Url;
 import com.rechain.dao.tally.json.Sha256;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
-import java.util.Base64;
 
 /**
  * The values that bind the OpenID Connect provider's response to the browser that started the
@@ -19,9 +19,7 @@ public record SignInAttempt(
         String ticket, String state, String nonce, String verifier, Instant expiresAt) {
     /** The PKCE code challenge: the hash of the verifier. */
     String challenge() {
-        return Base64.getUrlEncoder()
-                .withoutPadding()
-                .encodeToString(Sha256.of(verifier.getBytes(StandardCharsets.US_ASCII)));
+        return Base64Url.encode(Sha256.of(verifier.getBytes(StandardCharsets.US_ASCII)));
     }
 
     /** Leaves the secrets out, so that no log has them. */

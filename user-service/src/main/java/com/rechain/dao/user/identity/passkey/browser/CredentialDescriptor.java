@@ -1,6 +1,6 @@
 package com.rechain.dao.user.identity.passkey.browser;
 
-import java.util.Base64;
+import com.rechain.dao.platform.encoding.Base64Url;
 import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
@@ -15,11 +15,6 @@ public record CredentialDescriptor(
     }
 
     public static CredentialDescriptor of(byte[] credentialId, List<String> transports) {
-        return new CredentialDescriptor("public-key", base64(credentialId), transports);
-    }
-
-    /** Encodes as base64url without padding, which browsers expect. */
-    public static String base64(byte[] bytes) {
-        return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
+        return new CredentialDescriptor("public-key", Base64Url.encode(credentialId), transports);
     }
 }

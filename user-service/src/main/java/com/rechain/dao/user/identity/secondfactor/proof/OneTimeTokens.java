@@ -1,11 +1,11 @@
 package com.rechain.dao.user.identity.secondfactor.proof;
 
 import com.rechain.dao.platform.id.Ids;
+import com.rechain.dao.platform.security.RandomBytes;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.user.identity.password.HmacSha256;
 import com.rechain.dao.user.identity.token.TokenConfig;
-import com.rechain.dao.user.shared.security.RandomBytes;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
 import jakarta.transaction.Transactional.TxType;

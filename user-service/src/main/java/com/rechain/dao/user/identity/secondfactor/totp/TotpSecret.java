@@ -1,6 +1,6 @@
 package com.rechain.dao.user.identity.secondfactor.totp;
 
-import com.rechain.dao.user.shared.security.RandomBytes;
+import com.rechain.dao.platform.security.RandomBytes;
 import java.math.BigInteger;
 import java.util.stream.Collectors;
 

@@ -1,5 +1,6 @@
 package com.rechain.dao.user.spaces.members.invitation;
 
+import com.rechain.dao.platform.encoding.Base64Url;
 import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.user.identity.password.HmacSha256;
 import com.rechain.dao.user.identity.token.TokenConfig;
@@ -32,7 +33,7 @@ public class OpenInvitationTokens {
         byte[] id = Ids.toBytes(invitationId);
         byte[] token = Arrays.copyOf(id, 2 * PART_BYTES);
         System.arraycopy(hmac.of(id), 0, token, PART_BYTES, PART_BYTES);
-        return Base64.getUrlEncoder().withoutPadding().encodeToString(token);
+        return Base64Url.encode(token);
     }
 
     /** The id of the invitation with this link token; empty if its HMAC is wrong. */

@@ -8,7 +8,7 @@ import com.rechain.dao.platform.cache.response.ResponseCacheFactory;
 import com.rechain.dao.platform.cache.spec.CacheSpec;
 import com.rechain.dao.platform.cache.spec.Tags;
 import com.rechain.dao.platform.domain.member.MemberChanges;
-import com.rechain.dao.platform.http.Etags;
+import com.rechain.dao.platform.request.Etags;
 import com.rechain.dao.platform.storage.replica.Versioned;
 import com.rechain.dao.platform.storage.replica.freshness.Freshness;
 import com.rechain.dao.user.spaces.core.space.lookup.PublicSpaceCache;

@@ -2,12 +2,12 @@ package com.rechain.dao.voting.counting.archive.auditor;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.rechain.dao.platform.security.RandomBytes;
 import com.rechain.dao.platform.storage.sql.Columns;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.tally.json.Sha256;
 import jakarta.enterprise.context.ApplicationScoped;
-import java.security.SecureRandom;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Clock;
@@ -29,7 +29,6 @@ import org.jspecify.annotations.Nullable;
 @ApplicationScoped
 class AuditorLinks {
     private static final Duration LIFETIME = Duration.ofDays(90);
-    private static final SecureRandom RANDOM = new SecureRandom();
     private static final String PUT =
             """
             INSERT INTO auditor_link (proposal_id, secret_hash, expires_at, space_id, kind, period_from, period_until)
@@ -83,8 +82,7 @@ class AuditorLinks {
 
     /** Creates a link, replacing any earlier link of the same vote or meeting. */
     AuditorLinkView create(AuditScope scope) {
-        byte[] random = new byte[24];
-        RANDOM.nextBytes(random);
+        byte[] random = RandomBytes.next(24);
         String secret = Base64.getUrlEncoder().encodeToString(random);
         Instant expiresAt = nextExpiry();
         AuditScope.Period period = scope.period();

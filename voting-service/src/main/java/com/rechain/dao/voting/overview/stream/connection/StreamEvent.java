@@ -1,6 +1,6 @@
 package com.rechain.dao.voting.overview.stream.connection;
 
-import com.rechain.dao.platform.http.Etags;
+import com.rechain.dao.platform.request.Etags;
 import io.vertx.core.buffer.Buffer;
 
 /**

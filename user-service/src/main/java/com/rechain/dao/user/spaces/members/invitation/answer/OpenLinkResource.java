@@ -47,7 +47,7 @@ public class OpenLinkResource {
     @Problems("not-found: no link that can still be used")
     public Response show(@PathParam("token") String token) {
         return reads.byLink(token)
-                .map(offer -> Ok.privateNoStore(offer))
+                .map(Ok::privateNoStore)
                 .orElseGet(() ->
                         ProblemResponses.of(
                                 PlatformProblem.NOT_FOUND.with(

@@ -1,4 +1,4 @@
-package com.rechain.dao.user.shared.security;
+package com.rechain.dao.platform.security;
 
 import java.security.SecureRandom;
 

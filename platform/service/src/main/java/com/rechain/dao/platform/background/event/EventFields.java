@@ -1,6 +1,5 @@
-package com.rechain.dao.notification.routing.intake;
+package com.rechain.dao.platform.background.event;
 
-import com.rechain.dao.platform.background.event.PoisonEventException;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the fields of events. */

@@ -1,8 +1,8 @@
-package com.rechain.dao.platform.http;
+package com.rechain.dao.platform.request;
 
+import com.rechain.dao.platform.encoding.Base64Url;
 import com.rechain.dao.platform.encoding.Digests;
 import java.util.Arrays;
-import java.util.Base64;
 
 /**
  * Makes strong entity tags (RFC 9110, 8.8.3) from a digest of the bytes: equal tags mean equal
@@ -17,6 +17,6 @@ public final class Etags {
     public static String of(byte[] bytes) {
         byte[] digest = Digests.sha256().digest(bytes);
         byte[] kept = Arrays.copyOf(digest, KEPT_BYTES);
-        return '"' + Base64.getUrlEncoder().withoutPadding().encodeToString(kept) + '"';
+        return '"' + Base64Url.encode(kept) + '"';
     }
 }
