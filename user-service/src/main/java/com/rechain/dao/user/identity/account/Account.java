@@ -29,12 +29,12 @@ public class Account {
 
     @Id private UUID id;
 
-    private String handle;
+    @Column private String handle;
 
     @Column(name = "display_name")
     private String displayName;
 
-    private String email;
+    @Column private String email;
 
     @Column(name = "email_key")
     private String emailKey;
@@ -42,12 +42,12 @@ public class Account {
     @Column(name = "email_verified_at")
     private @Nullable Instant emailVerifiedAt;
 
-    private @Nullable String locale;
+    @Column private @Nullable String locale;
 
     @Column(name = "time_zone")
     private @Nullable String timeZone;
 
-    private @Nullable String avatar;
+    @Column private @Nullable String avatar;
 
     /** Set only for a member without an email address: the space that manages the account. */
     @Column(name = "home_space_id")
@@ -66,9 +66,10 @@ public class Account {
     @Column(name = "notification_address")
     private @Nullable String notificationAddress;
 
-    private @Nullable String statement;
+    @Column private @Nullable String statement;
 
     @Enumerated(EnumType.STRING)
+    @Column
     private AccountStatus status;
 
     @Column(name = "created_at")

@@ -25,13 +25,14 @@ class Credential {
     private UUID accountId;
 
     @Enumerated(EnumType.STRING)
+    @Column
     private CredentialKind kind;
 
-    private String issuer;
+    @Column private String issuer;
 
-    private String subject;
+    @Column private String subject;
 
-    private String secret;
+    @Column private String secret;
 
     @Column(name = "created_at")
     private Instant createdAt;

@@ -21,7 +21,7 @@ class RefreshToken {
     @Column(name = "session_id")
     private UUID sessionId;
 
-    private long generation;
+    @Column private long generation;
 
     @Column(name = "issued_at")
     private Instant issuedAt;

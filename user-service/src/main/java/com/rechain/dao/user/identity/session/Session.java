@@ -27,10 +27,10 @@ class Session {
     @Column(name = "user_agent")
     private String userAgent;
 
-    private String address;
+    @Column private String address;
 
     /** The sequence number of the session's newest refresh token, from 1. */
-    private long generation;
+    @Column private long generation;
 
     @Column(name = "created_at")
     private Instant createdAt;

@@ -26,29 +26,33 @@ import org.jspecify.annotations.Nullable;
 public class Space {
     @Id private UUID id;
 
-    private String slug;
+    @Column private String slug;
 
-    private String name;
+    @Column private String name;
 
-    private String about;
+    @Column private String about;
 
-    private @Nullable String logo;
+    @Column private @Nullable String logo;
 
-    private @Nullable String cover;
+    @Column private @Nullable String cover;
 
     @Enumerated(EnumType.STRING)
+    @Column
     private Visibility visibility;
 
     @Enumerated(EnumType.STRING)
+    @Column
     private Joining joining;
 
     @Column(name = "ballot_links")
     private boolean ballotLinks;
 
     @Enumerated(EnumType.STRING)
+    @Column
     private @Nullable SpaceTemplate template;
 
     @Enumerated(EnumType.STRING)
+    @Column
     private SpaceStatus status;
 
     @Column(name = "join_without_weight")
@@ -66,7 +70,7 @@ public class Space {
     @Column(name = "token_contract")
     private @Nullable String tokenContract;
 
-    private boolean official;
+    @Column private boolean official;
 
     @Column(name = "closed_reason")
     private @Nullable String closedReason;
