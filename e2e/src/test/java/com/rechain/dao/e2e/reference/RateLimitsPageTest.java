@@ -76,7 +76,7 @@ class RateLimitsPageTest {
     @CsvSource({
         "wrong codes, user-service, AuthenticatorApps, MAX_FAILURES = %s;",
         "mails with invitations, user-service, InvitationMails, MAX_PER_DAY = %s;",
-        "the same invitation, user-service, InvitationService, PAUSE = Duration.ofMinutes(%2$s);",
+        "the same invitation, user-service, InvitationService, MIN_RESEND_INTERVAL = Duration.ofMinutes(%2$s);",
         "reminders, notification-service, Reminders, MIN_INTERVAL = Duration.ofHours(%2$s);",
         "running requests, gateway, AccountConcurrencyLimit, MAX_RUNNING = %s;",
         "waiting requests, gateway, AccountConcurrencyLimit, MAX_WAITING = %s;",

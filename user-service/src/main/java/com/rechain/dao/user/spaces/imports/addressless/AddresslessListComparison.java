@@ -4,7 +4,7 @@ import com.rechain.dao.platform.storage.sql.Columns;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.user.identity.account.AddresslessAccounts;
-import com.rechain.dao.user.spaces.core.register.MemberDetailsRepository;
+import com.rechain.dao.user.spaces.core.register.MemberDetailsStore;
 import com.rechain.dao.user.spaces.imports.list.PeopleList;
 import com.rechain.dao.user.spaces.imports.list.cell.Meaning;
 import com.rechain.dao.user.spaces.imports.list.upload.ListAccess.Editor;
@@ -39,14 +39,14 @@ public class AddresslessListComparison {
 
     private final AddresslessMembers members;
     private final AddresslessAccounts accounts;
-    private final MemberDetailsRepository details;
+    private final MemberDetailsStore details;
     private final Primary primary;
     private final Clock clock;
 
     AddresslessListComparison(
             AddresslessMembers members,
             AddresslessAccounts accounts,
-            MemberDetailsRepository details,
+            MemberDetailsStore details,
             Primary primary,
             Clock clock) {
         this.members = members;

@@ -8,7 +8,7 @@ import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.text.WrittenText;
 import com.rechain.dao.user.shared.text.PlainText;
 import com.rechain.dao.user.spaces.core.register.MemberDetails;
-import com.rechain.dao.user.spaces.core.register.MemberDetailsRepository;
+import com.rechain.dao.user.spaces.core.register.MemberDetailsStore;
 import com.rechain.dao.user.spaces.core.roster.MemberView;
 import com.rechain.dao.user.spaces.meeting.MeetingGuard;
 import com.rechain.dao.user.spaces.meeting.link.LetterCodes;
@@ -49,7 +49,7 @@ public class RegisterResource {
     private final LetterCodes codes;
     private final MeetingGuard guard;
     private final CurrentCaller caller;
-    private final MemberDetailsRepository details;
+    private final MemberDetailsStore details;
 
     RegisterResource(
             MeetingRegisterLookup register,
@@ -57,7 +57,7 @@ public class RegisterResource {
             LetterCodes codes,
             MeetingGuard guard,
             CurrentCaller caller,
-            MemberDetailsRepository details) {
+            MemberDetailsStore details) {
         this.details = details;
         this.register = register;
         this.admissions = admissions;

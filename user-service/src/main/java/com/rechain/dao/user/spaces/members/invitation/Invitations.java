@@ -9,7 +9,7 @@ import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.user.identity.account.extension.AccountClosingStep;
 import com.rechain.dao.user.identity.link.MailLinks;
 import com.rechain.dao.user.spaces.core.limit.SpaceLimits;
-import com.rechain.dao.user.spaces.core.register.MemberDetailsRepository;
+import com.rechain.dao.user.spaces.core.register.MemberDetailsStore;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
 import jakarta.transaction.Transactional.TxType;
@@ -37,7 +37,7 @@ public class Invitations implements AccountClosingStep {
     private final InvitationViews views;
     private final SpaceLimits limits;
     private final Clock clock;
-    private final MemberDetailsRepository details;
+    private final MemberDetailsStore details;
 
     Invitations(
             Primary primary,
@@ -47,7 +47,7 @@ public class Invitations implements AccountClosingStep {
             InvitationViews views,
             SpaceLimits limits,
             Clock clock,
-            MemberDetailsRepository details) {
+            MemberDetailsStore details) {
         this.details = details;
         this.primary = primary;
         this.outbox = outbox;

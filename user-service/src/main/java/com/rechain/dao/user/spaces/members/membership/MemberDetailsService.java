@@ -3,7 +3,7 @@ package com.rechain.dao.user.spaces.members.membership;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.user.spaces.core.register.MemberDetails;
-import com.rechain.dao.user.spaces.core.register.MemberDetailsRepository;
+import com.rechain.dao.user.spaces.core.register.MemberDetailsStore;
 import com.rechain.dao.user.spaces.core.roster.Roster;
 import com.rechain.dao.user.spaces.core.space.lookup.SpaceKey;
 import com.rechain.dao.user.spaces.core.weight.WeightLedger;
@@ -19,14 +19,14 @@ import java.util.UUID;
 /** Lets owners and admins read and change the number and postal address of one person. */
 @ApplicationScoped
 class MemberDetailsService {
-    private final MemberDetailsRepository details;
+    private final MemberDetailsStore details;
     private final ListAccess access;
     private final Roster roster;
     private final WeightLedger ledger;
     private final Primary primary;
 
     MemberDetailsService(
-            MemberDetailsRepository details,
+            MemberDetailsStore details,
             ListAccess access,
             Roster roster,
             WeightLedger ledger,

@@ -6,7 +6,7 @@ import com.rechain.dao.user.identity.account.AccountService;
 import com.rechain.dao.user.identity.account.extension.AccountClosingStep;
 import com.rechain.dao.user.identity.account.lookup.AccountView;
 import com.rechain.dao.user.shared.text.email.EmailAddress;
-import com.rechain.dao.user.spaces.core.register.MemberDetailsRepository;
+import com.rechain.dao.user.spaces.core.register.MemberDetailsStore;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -35,13 +35,10 @@ class AddressErasure implements AccountClosingStep {
     private final AccountService accounts;
     private final Primary primary;
     private final Clock clock;
-    private final MemberDetailsRepository details;
+    private final MemberDetailsStore details;
 
     AddressErasure(
-            AccountService accounts,
-            Primary primary,
-            Clock clock,
-            MemberDetailsRepository details) {
+            AccountService accounts, Primary primary, Clock clock, MemberDetailsStore details) {
         this.details = details;
         this.accounts = accounts;
         this.primary = primary;

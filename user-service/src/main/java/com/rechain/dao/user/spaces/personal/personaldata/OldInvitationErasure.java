@@ -3,7 +3,7 @@ package com.rechain.dao.user.spaces.personal.personaldata;
 import com.rechain.dao.platform.background.schedule.DueWork;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
-import com.rechain.dao.user.spaces.core.register.MemberDetailsRepository;
+import com.rechain.dao.user.spaces.core.register.MemberDetailsStore;
 import com.rechain.dao.user.spaces.core.register.ReservedMemberships;
 import io.quarkus.scheduler.Scheduled;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -36,10 +36,9 @@ class OldInvitationErasure {
     private final DueWork work;
     private final Primary primary;
     private final Clock clock;
-    private final MemberDetailsRepository details;
+    private final MemberDetailsStore details;
 
-    OldInvitationErasure(
-            Primary primary, Clock clock, DueWork work, MemberDetailsRepository details) {
+    OldInvitationErasure(Primary primary, Clock clock, DueWork work, MemberDetailsStore details) {
         this.details = details;
         this.work = work;
         this.primary = primary;

@@ -11,7 +11,7 @@ import com.rechain.dao.user.identity.account.extension.AccountClosingStep;
 import com.rechain.dao.user.identity.account.lookup.AccountReads;
 import com.rechain.dao.user.identity.account.lookup.AccountView;
 import com.rechain.dao.user.spaces.core.register.MemberDetails;
-import com.rechain.dao.user.spaces.core.register.MemberDetailsRepository;
+import com.rechain.dao.user.spaces.core.register.MemberDetailsStore;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.io.IOException;
 import java.sql.ResultSet;
@@ -36,11 +36,11 @@ class RegisterData implements PersonalData, AccountClosingStep {
             AND (space_id, person_id) > (?, ?) ORDER BY space_id, person_id LIMIT 500\
             """;
 
-    private final MemberDetailsRepository details;
+    private final MemberDetailsStore details;
     private final AccountReads accounts;
     private final Primary primary;
 
-    RegisterData(MemberDetailsRepository details, AccountReads accounts, Primary primary) {
+    RegisterData(MemberDetailsStore details, AccountReads accounts, Primary primary) {
         this.details = details;
         this.accounts = accounts;
         this.primary = primary;

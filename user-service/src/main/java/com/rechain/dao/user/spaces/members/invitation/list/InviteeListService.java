@@ -3,7 +3,7 @@ package com.rechain.dao.user.spaces.members.invitation.list;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.user.spaces.core.limit.SpaceLimits;
 import com.rechain.dao.user.spaces.core.register.MemberDetails;
-import com.rechain.dao.user.spaces.core.register.MemberDetailsRepository;
+import com.rechain.dao.user.spaces.core.register.MemberDetailsStore;
 import com.rechain.dao.user.spaces.core.space.lookup.SpaceKey;
 import com.rechain.dao.user.spaces.core.space.lookup.SpaceView;
 import com.rechain.dao.user.spaces.core.weight.Weight;
@@ -39,7 +39,7 @@ class InviteeListService {
     private final ListAdditions additions;
     private final ListUpdates updates;
     private final ListTotals totals;
-    private final MemberDetailsRepository details;
+    private final MemberDetailsStore details;
     private final SpaceLimits limits;
     private final Primary primary;
     private final Clock clock;
@@ -51,7 +51,7 @@ class InviteeListService {
             ListAdditions additions,
             ListUpdates updates,
             ListTotals totals,
-            MemberDetailsRepository details,
+            MemberDetailsStore details,
             SpaceLimits limits,
             Primary primary,
             Clock clock) {

@@ -3,7 +3,7 @@ package com.rechain.dao.user.spaces.members.invitation.list;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.user.spaces.core.register.MemberDetails;
-import com.rechain.dao.user.spaces.core.register.MemberDetailsRepository;
+import com.rechain.dao.user.spaces.core.register.MemberDetailsStore;
 import com.rechain.dao.user.spaces.core.space.lookup.SpaceKey;
 import com.rechain.dao.user.spaces.core.weight.Weight;
 import com.rechain.dao.user.spaces.imports.addressless.AddresslessListComparison;
@@ -36,13 +36,13 @@ class ListUpdates {
             "UPDATE invitation SET invitee_name = ? WHERE id = ? AND state = 'PENDING'";
 
     private final WeightImportService weights;
-    private final MemberDetailsRepository details;
+    private final MemberDetailsStore details;
     private final AddresslessListComparison addressless;
     private final Primary primary;
 
     ListUpdates(
             WeightImportService weights,
-            MemberDetailsRepository details,
+            MemberDetailsStore details,
             AddresslessListComparison addressless,
             Primary primary) {
         this.weights = weights;

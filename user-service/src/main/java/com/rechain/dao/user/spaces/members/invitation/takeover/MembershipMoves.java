@@ -10,7 +10,7 @@ import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.user.identity.account.AccountService;
 import com.rechain.dao.user.identity.account.extension.AccountClosingStep;
-import com.rechain.dao.user.spaces.core.register.MemberDetailsRepository;
+import com.rechain.dao.user.spaces.core.register.MemberDetailsStore;
 import com.rechain.dao.user.spaces.core.register.MembershipMoveStep;
 import com.rechain.dao.user.spaces.core.register.ReservedMembership;
 import com.rechain.dao.user.spaces.core.roster.Membership;
@@ -44,7 +44,7 @@ class MembershipMoves implements AccountClosingStep, PersonalData {
 
     private final List<MembershipMoveStep> steps;
     private final AddresslessMembers members;
-    private final MemberDetailsRepository details;
+    private final MemberDetailsStore details;
     private final AccountService accounts;
     private final Roster roster;
     private final RosterChanges changes;
@@ -53,7 +53,7 @@ class MembershipMoves implements AccountClosingStep, PersonalData {
     MembershipMoves(
             @All List<MembershipMoveStep> steps,
             AddresslessMembers members,
-            MemberDetailsRepository details,
+            MemberDetailsStore details,
             AccountService accounts,
             Roster roster,
             RosterChanges changes,

@@ -22,7 +22,7 @@ import java.util.stream.Gatherers;
  * person is identified by an account id or an invitation id.
  */
 @ApplicationScoped
-public class MemberDetailsRepository {
+public class MemberDetailsStore {
     private static final int BATCH = 1_000;
     private static final String FIND =
             "SELECT person_id, member_number, postal_address FROM register_entry WHERE space_id = ? AND person_id IN ";
@@ -33,7 +33,7 @@ public class MemberDetailsRepository {
 
     private final Primary primary;
 
-    MemberDetailsRepository(Primary primary) {
+    MemberDetailsStore(Primary primary) {
         this.primary = primary;
     }
 
