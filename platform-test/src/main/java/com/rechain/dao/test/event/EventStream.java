@@ -2,7 +2,6 @@ package com.rechain.dao.test.event;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.rechain.dao.platform.encoding.UncheckedJson;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -78,7 +77,7 @@ public final class EventStream implements AutoCloseable {
         while (take() instanceof Line.Text(String text)) {
             String value = text.replaceFirst("^[^:]*: ?", "");
             if (text.isEmpty() && !data.isEmpty()) {
-                return Optional.of(new Event(id, UncheckedJson.read(JSON, data, JsonNode.class)));
+                return Optional.of(new Event(id, parse(data)));
             } else if (text.startsWith("id:")) {
                 id = value;
             } else if (text.startsWith("data:")) {
@@ -90,6 +89,7 @@ public final class EventStream implements AutoCloseable {
         return Optional.empty();
     }
 
+    /** Waits for the next event. */
     public Event next() {
         return nextOrEnd().orElseThrow(() -> new AssertionError("the stream ended"));
     }
@@ -148,6 +148,14 @@ public final class EventStream implements AutoCloseable {
             // Reported below, as an end that is not clean.
         } finally {
             lines.add(new Line.End(isClean));
+        }
+    }
+
+    private static JsonNode parse(String data) {
+        try {
+            return JSON.readTree(data);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 }
