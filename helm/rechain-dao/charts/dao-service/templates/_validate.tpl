@@ -162,7 +162,7 @@
 
 {{- define "dao-service.validate.publicUrl" -}}
 {{- with .Values.global.publicUrl }}
-{{- if not (regexMatch "^https?://[^/?#@]+/?$" .) }}
+{{- if not (regexMatch "^https?://[^/?#@[:space:]]+/?$" .) }}
 {{- fail "global.publicUrl must be like https://dao.example.org, without a path, query, fragment or user name. The platform works only at the root of a host: remove those parts, and give it a host name of its own, such as a subdomain." }}
 {{- end }}
 {{- end }}

@@ -301,7 +301,6 @@ class RefusedValuesTest {
                 "global: {kafka: {bootstrapServers: kafka}}",
                 "global: {redis: {mode: replicated}}",
                 "global: {smtp: {tls: sometimes}}",
-                "global: {publicUrl: 'dao.example.org'}",
                 "global: {brand: {color: petrol}}",
                 "global: {brand: {configMap: Our Brand}}",
                 "user-service: {oidc: {issuer: 'http://login.example.org'}}",
@@ -320,9 +319,16 @@ class RefusedValuesTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"example.org/dao", "example.org?a=b", "example.org#top", "ada@example.org"})
-    void aPublicUrlWithMoreThanAHostIsRefused(String rest) {
-        assertThat(Chart.external().with("global: {publicUrl: 'https://" + rest + "'}").refusal())
+            strings = {
+                "https://example.org/dao",
+                "https://example.org?a=b",
+                "https://example.org#top",
+                "https://ada@example.org",
+                "https://example.org ",
+                "example.org"
+            })
+    void aPublicUrlThatIsNotJustSchemeAndHostIsRefused(String url) {
+        assertThat(Chart.external().with("global: {publicUrl: '" + url + "'}").refusal())
                 .contains("global.publicUrl must be like", "a host name of its own");
     }
 
