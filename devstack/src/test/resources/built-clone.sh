@@ -24,7 +24,7 @@ create() { # FILE...
 
 cd clone
 tar -cf - -C "${SOURCES:?}" dao devstack/shell .github docker compose.yaml compose.production.yaml docs/install.md \
-    helm/rechain-dao observability/rules observability/dashboards | tar -xmf -
+    helm/rechain-dao observability/rules observability/dashboards voting-service/src/main/vitess | tar -xmf -
 echo '<revision>7.8.0</revision>' >pom.xml
 printf '## 7.8.1\nLater notes\n## 7.8 (a day)\nThese notes\n## 7.7\nEarlier notes\n' >CHANGELOG.md
 create README.md SECURITY.md LICENSE NOTICE docker/brand/logo.svg platform/pom.xml backup/pom.xml
