@@ -30,6 +30,7 @@ final class SchemaSamples {
     record Index(String table, String name, boolean unique, List<String> columns, long distinct) {}
 
     SchemaSamples(Sql schema) {
+        refreshStatistics(schema);
         readIndexes(schema);
         readForeignKeys(schema);
         for (String table : indexes.keySet()) {
@@ -65,6 +66,13 @@ final class SchemaSamples {
         return indexes.getOrDefault(table, List.of()).stream()
                 .anyMatch(index ->
                         index.columns().getFirst().equals(column) && index.distinct() > 40);
+    }
+
+    /** Right after a seed, the planner can still take a table for empty. */
+    private static void refreshStatistics(Sql schema) {
+        String sql =
+                "SELECT table_name FROM information_schema.tables WHERE table_schema = DATABASE()";
+        schema.queryStrings(sql).forEach(table -> schema.execute("ANALYZE TABLE " + table));
     }
 
     private void readIndexes(Sql schema) {
