@@ -146,6 +146,9 @@
 - statement: "AND i.state = 'PENDING' AND i.expires_at <= ? ORDER BY"
   finding: filesort at invitation
   because: If few invitations of the space have expired, the planner reads and sorts them.
+- statement: "own STRAIGHT_JOIN invitation ON"
+  finding: filesort at <derived
+  because: Sorts the invitations of one person, for the download of that person's data.
 - statement: "(i.account_id = ? OR i.mailbox = ?) AND i.id < ?"
   finding: filesort at invitation
   because: Sorts the invitations of one person, from two indexes.
@@ -191,3 +194,27 @@
 - statement: "p.space_id = ? AND p.author_id <> ? AND p.status <> ? AND p.status = 'PUBLISHED' AND p.outcome IS NULL AND p.ends_at > ?"
   finding: filesort at proposal
   because: If a space has few undecided proposals, MySQL reads and sorts them. Their number is limited.
+- statement: "ORDER BY w.effective_at DESC LIMIT 1"
+  finding: filesort at weight_checkpoint
+  because: MySQL sorts the few checkpoints of one delegator in a correlated subquery.
+- statement: "p.space_id = ? AND p.author_id <> ? AND p.status <> ? AND NOT EXISTS"
+  finding: filesort at proposal
+  because: MySQL sorts the proposals of a space that has about a hundred, as the seeded ones do. With thousands, it reads an index by their end.
+- statement: "p.space_id = ? AND p.author_id <> ? AND p.status <> ? AND p.status <> 'SIGNING'"
+  finding: filesort at proposal
+  because: MySQL sorts the proposals of a space that has about a hundred, as the seeded ones do. With thousands, it reads an index by their end.
+- statement: "p.space_id = ? AND p.status <> ? AND NOT EXISTS"
+  finding: filesort at proposal
+  because: MySQL sorts the proposals of a space that has about a hundred, as the seeded ones do. With thousands, it reads an index by their end.
+- statement: "FROM log_queue ORDER BY sequence LIMIT"
+  finding: filesort at log_queue
+  because: MySQL sorts the queue while it is nearly empty. There is an index in this order for a backlog.
+- statement: "r.banned AND r.lifted_at IS NULL AND r.id > ?"
+  finding: filesort at removal
+  because: Sorts the bans of one space, which are few.
+- statement: "from session s1_0 where s1_0.account_id=? and s1_0.revoked_at is null"
+  finding: filesort at session
+  because: Sorts the open sessions of one person, which are few.
+- statement: "WHERE i.space_id = ? AND i.id < ? ORDER BY i.id DESC"
+  finding: filesort at invitation
+  because: Sorts the invitations of one space when an admin lists those in all states. If the space has many of all, MySQL reads the primary key in order.

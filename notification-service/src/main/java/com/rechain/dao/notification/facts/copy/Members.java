@@ -29,7 +29,7 @@ public class Members {
     private static final String WITH_ROLE =
             "SELECT account_id FROM member WHERE space_id = ? AND active = TRUE AND role IN ";
     private static final String ACTIVE =
-            "SELECT account_id FROM member WHERE space_id = ? AND account_id > ? AND active = TRUE ORDER BY account_id LIMIT ?";
+            "SELECT account_id FROM member FORCE INDEX (PRIMARY) WHERE space_id = ? AND account_id > ? AND active = TRUE ORDER BY account_id LIMIT ?";
     private static final String DEPARTED =
             "SELECT account_id FROM member WHERE active = FALSE AND space_id = ? AND account_id IN ";
 

@@ -20,7 +20,7 @@ class ReceivedNotifications implements PersonalData {
             """
             SELECT id, kind, variant, reason, value_before, value_after, space_id, proposal_id, comment_id, actor_id,
                 created_at, shown_at, read_at
-            FROM notification WHERE account_id = ? AND id > ? ORDER BY id LIMIT 1000\
+            FROM notification FORCE INDEX (PRIMARY) WHERE account_id = ? AND id > ? ORDER BY id LIMIT 1000\
             """;
 
     /** A notification. {@code shownAt} is null if the app does not show it. */

@@ -37,7 +37,7 @@ final class DeliveryRows {
             WHERE webhook_id = ? AND id = ?\
             """;
     private static final String LIST =
-            "SELECT id, event, state, created_at, due_at FROM webhook_delivery";
+            "SELECT id, event, state, created_at, due_at FROM webhook_delivery FORCE INDEX (ix_webhook_delivery_list)";
     private static final String ATTEMPTS =
             """
             SELECT delivery_id, attempt, started_at, ended_at, result, remark FROM webhook_attempt

@@ -59,7 +59,7 @@ public class BallotTables {
             """
             SELECT ballot.voter_id, ballot.choice, ballot.weight, revision.weight, revision.reason, revision.cast_at,
                 ballot.revision, HEX(ballot.ballot_hash), revision.address
-            FROM ballot JOIN ballot_revision revision ON revision.proposal_id = ballot.proposal_id
+            FROM ballot FORCE INDEX (PRIMARY) STRAIGHT_JOIN ballot_revision revision ON revision.proposal_id = ballot.proposal_id
                 AND revision.voter_id = ballot.voter_id AND revision.revision = ballot.revision
             WHERE ballot.proposal_id = ? AND ballot.voter_id > ? ORDER BY ballot.voter_id LIMIT ?\
             """;

@@ -70,7 +70,8 @@ final class ArchiveRows {
     private static final String REPLACED =
             """
             SELECT revision.voter_id, revision.revision, revision.receipt FROM ballot_revision revision
-            JOIN ballot ON ballot.proposal_id = revision.proposal_id AND ballot.voter_id = revision.voter_id AND ballot.revision > revision.revision
+            STRAIGHT_JOIN ballot FORCE INDEX (PRIMARY) ON ballot.proposal_id = revision.proposal_id
+                AND ballot.voter_id = revision.voter_id AND ballot.revision > revision.revision
             WHERE revision.proposal_id = ? AND revision.voter_id >= ? AND (revision.voter_id > ? OR revision.revision > ?)
             ORDER BY revision.voter_id, revision.revision LIMIT ?\
             """;

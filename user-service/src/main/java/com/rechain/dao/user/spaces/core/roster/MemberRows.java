@@ -21,7 +21,7 @@ public final class MemberRows {
     private static final String MEMBER =
             """
             SELECT m.account_id, a.handle, a.display_name, a.avatar, a.home_space_id, m.role, m.joined_at, %s AS weight
-            FROM membership m JOIN account a ON a.id = m.account_id
+            FROM membership m FORCE INDEX (PRIMARY) STRAIGHT_JOIN account a ON a.id = m.account_id
             WHERE m.space_id = ? AND m.state = 'ACTIVE'\
             """
                     .formatted(WeightLedger.CURRENT_WEIGHT);

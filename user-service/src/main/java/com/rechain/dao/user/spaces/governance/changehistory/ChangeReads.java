@@ -49,8 +49,10 @@ class ChangeReads {
         Cursor after = cursor == null ? null : Cursor.decode(cursor, 2);
         Instant changedAt = after == null ? FAR_FUTURE : after.instant(0);
         UUID id = after == null ? Ids.AFTER_ALL : after.uuid(1);
+        boolean isFiltered = filter.kind() != null || filter.userId() != null;
         Sql select =
                 Sql.of(SELECT)
+                        .add(isFiltered ? "" : " FORCE INDEX (PRIMARY)")
                         .where("e.space_id = ?", filter.spaceId())
                         .where("e.changed_at <= ?", changedAt)
                         .where("(e.changed_at < ? OR e.id < ?)", changedAt, id);

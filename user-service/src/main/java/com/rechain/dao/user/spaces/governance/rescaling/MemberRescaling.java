@@ -29,8 +29,8 @@ class MemberRescaling {
     private static final String MEMBERS =
             """
             SELECT m.account_id, m.role, a.handle, c.weight, c.source, c.set_by
-            FROM membership m JOIN account a ON a.id = m.account_id
-            JOIN weight_checkpoint c ON c.space_id = m.space_id AND c.account_id = m.account_id
+            FROM membership m FORCE INDEX (PRIMARY) STRAIGHT_JOIN account a ON a.id = m.account_id
+            STRAIGHT_JOIN weight_checkpoint c ON c.space_id = m.space_id AND c.account_id = m.account_id
                 AND c.effective_at = (
                     SELECT MAX(l.effective_at) FROM weight_checkpoint l
                     WHERE l.space_id = m.space_id AND l.account_id = m.account_id)

@@ -33,7 +33,7 @@ class MeetingRegisterLookup {
             SELECT a.id, a.display_name, a.handle, a.locale, a.home_space_id IS NULL AS signs_in, %s AS weight,
                 a.status = 'ACTIVE' AND (a.email_verified_at IS NOT NULL OR a.shared_address IS NOT NULL
                     OR a.notification_address IS NOT NULL) AS by_mail
-            FROM membership m STRAIGHT_JOIN account a ON a.id = m.account_id
+            FROM membership m FORCE INDEX (PRIMARY) STRAIGHT_JOIN account a ON a.id = m.account_id
             WHERE m.space_id = ? AND m.state = 'ACTIVE'\
             """
                     .formatted(WeightLedger.CURRENT_WEIGHT);

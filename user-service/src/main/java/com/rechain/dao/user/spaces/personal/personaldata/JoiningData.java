@@ -28,12 +28,12 @@ class JoiningData implements PersonalData {
             """
             SELECT id, space_id, role, weight, message, state, sent_at, expires_at, answered_at, invitee_name,
                 invitee_locale
-            FROM invitation
-            WHERE id IN (
-                SELECT id FROM invitation WHERE account_id = ?
+            FROM (
+                SELECT id AS own_id FROM invitation WHERE account_id = ?
                 UNION SELECT id FROM invitation WHERE answered_by = ? AND kind <> 'LINK'
-                UNION SELECT id FROM invitation WHERE mailbox = ?)
-            AND id > ? ORDER BY id LIMIT 500\
+                UNION SELECT id FROM invitation WHERE mailbox = ?) own
+            STRAIGHT_JOIN invitation ON id = own_id
+            WHERE id > ? ORDER BY id LIMIT 500\
             """;
     private static final String REQUESTS =
             """

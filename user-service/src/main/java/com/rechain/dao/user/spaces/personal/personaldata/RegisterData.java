@@ -28,12 +28,12 @@ class RegisterData implements PersonalData, AccountClosingStep {
             "SELECT id FROM invitation WHERE account_id = ? UNION SELECT id FROM invitation WHERE answered_by = ? AND state = 'DECLINED'";
     private static final String ENTRIES =
             """
-            SELECT space_id, person_id, member_number, postal_address FROM register_entry
-            WHERE person_id IN (
+            SELECT space_id, person_id, member_number, postal_address FROM (
                 SELECT id FROM account WHERE id = ?
                 UNION SELECT id FROM invitation WHERE account_id = ?
-                UNION SELECT id FROM invitation WHERE mailbox = ?)
-            AND (space_id, person_id) > (?, ?) ORDER BY space_id, person_id LIMIT 500\
+                UNION SELECT id FROM invitation WHERE mailbox = ?) own
+            STRAIGHT_JOIN register_entry ON person_id = own.id
+            WHERE (space_id, person_id) > (?, ?) ORDER BY space_id, person_id LIMIT 500\
             """;
 
     private final MemberDetailsStore details;

@@ -43,7 +43,7 @@ class MemberTables {
             """
             SELECT m.account_id, %s AS weight, m.role, a.display_name, a.wallet_address, a.handle, m.joined_at, s.weight_decimals, s.weight_unit,
                 IF(a.email_verified_at IS NULL, NULL, a.email) AS address, r.member_number, r.postal_address
-            FROM membership m JOIN account a ON a.id = m.account_id JOIN space s ON s.id = m.space_id
+            FROM membership m FORCE INDEX (PRIMARY) STRAIGHT_JOIN account a ON a.id = m.account_id JOIN space s ON s.id = m.space_id
             LEFT JOIN register_entry r ON r.space_id = m.space_id AND r.person_id = m.account_id
             WHERE m.space_id = ? AND m.state = 'ACTIVE' AND m.account_id > ?
             ORDER BY m.account_id LIMIT ?\

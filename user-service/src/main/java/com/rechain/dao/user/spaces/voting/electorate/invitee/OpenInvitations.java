@@ -30,7 +30,7 @@ final class OpenInvitations {
             """
             SELECT id, address, mailbox, weight, sent_at,
                 IF(state = 'ACCEPTED', answered_by, account_id) AS person_id
-            FROM invitation
+            FROM invitation FORCE INDEX (ix_invitation_space_id_state_expires_at)
             WHERE space_id = ? AND state IN ('PENDING', 'ACCEPTED', 'REVOKED') AND expires_at > ?
                 AND kind <> 'LINK' AND created_at <= ? AND (state = 'PENDING' OR answered_at > ?)
                 AND (state <> 'REVOKED' OR end_reason = 'REPLACED')
