@@ -14,6 +14,7 @@ final class ExpendableNode {
     /** Returns the node's name once it runs a pod of each service that a vote needs. */
     static String occupiedBy(Release release) {
         String node = Cluster.nodes().getLast();
+        moveDnsOff(node);
         for (String service : SERVICES) {
             if (pods(release, service, "spec.nodeName=" + node).isEmpty()) {
                 // The chart spreads pods, so the replacement goes to the empty node.
@@ -28,6 +29,22 @@ final class ExpendableNode {
                     .isNotEmpty();
         }
         return node;
+    }
+
+    /** A small cluster has one DNS server, and no chart can survive its loss. */
+    private static void moveDnsOff(String node) {
+        Cluster.kubectl("cordon", node);
+        try {
+            Cluster.kubectl(
+                    "delete",
+                    "pod",
+                    "--namespace=kube-system",
+                    "--selector=k8s-app=kube-dns",
+                    "--field-selector=spec.nodeName=" + node);
+            Cluster.kubectl("rollout", "status", "--namespace=kube-system", "deployment/coredns");
+        } finally {
+            Cluster.kubectl("uncordon", node);
+        }
     }
 
     private static List<String> pods(Release release, String service, String field) {
