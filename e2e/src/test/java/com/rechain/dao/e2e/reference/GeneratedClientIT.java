@@ -25,7 +25,8 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /** Clients that are generated from today's contracts and from released ones compile and work. */
 @Execution(ExecutionMode.CONCURRENT)
 class GeneratedClientIT {
-    private static final String STEP_TYPES = "[TurnoutStep, ScoreStep, ReasonStep, OutcomeStep]";
+    private static final String STEP_TYPES =
+            "[TurnoutStep, ScoreStep, BarStep, ReasonStep, OutcomeStep]";
 
     @TempDir Path folder;
 
