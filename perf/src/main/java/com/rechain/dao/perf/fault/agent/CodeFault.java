@@ -3,7 +3,7 @@ package com.rechain.dao.perf.fault.agent;
 /** A fault that the agent injects into a service, with its target class and method. */
 public enum CodeFault {
     /** Sends one extra SQL statement for every ballot in a list. */
-    N_PLUS_ONE("com/rechain/dao/voting/casting/stored/BallotReads", "listed", "nPlusOne"),
+    N_PLUS_ONE("com/rechain/dao/voting/casting/stored/BallotReads", "readRow", "nPlusOne"),
     /** Wastes some milliseconds of CPU on every read of a proposal. */
     CPU_BURN("com/rechain/dao/proposal/search/ProposalReadResource", "get", "burn"),
     /** Allocates megabytes of garbage on every read of a proposal. */
