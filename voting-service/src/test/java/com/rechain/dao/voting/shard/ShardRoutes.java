@@ -35,33 +35,44 @@ class ShardRoutes {
 
     /** The statements that may use all shards, and why. None of them is part of a transaction. */
     private static final Map<Pattern, String> ACROSS =
-            Map.of(
-                    Pattern.compile(
-                            "SELECT EXISTS .* AS due_\\d+|SELECT proposal_id(, \\w+)* FROM (box|electorate|secret_election) WHERE .*(state =|due_at <=) .*"),
-                    "schedulers look for what is due; each find is then taken by its key",
-                    Pattern.compile("SELECT .* FROM tally_counter \\w+ LEFT JOIN .*"),
-                    "the sweep looks for tallies that were not announced; each is then announced by its key",
-                    Pattern.compile("SELECT .* FROM ballot .*WHERE ballot.voter_id = .*"),
-                    "\"my ballots\", a screen that decides nothing",
-                    Pattern.compile(
-                            "\\(?SELECT .* FROM box FORCE INDEX .*(STRAIGHT_|LEFT )JOIN .*"),
-                    "lists of a person's open votes; an invitee is then admitted by the key of each",
-                    Pattern.compile("SELECT .* FROM log_queue ORDER BY .*"),
-                    "the one log takes the entries of all shards; they are deleted shard by shard",
-                    Pattern.compile(
+            Map.ofEntries(
+                    across(
+                            "SELECT EXISTS .* AS due_\\d+|SELECT proposal_id(, \\w+)* FROM (box|electorate|secret_election) WHERE .*(state =|due_at <=) .*",
+                            "schedulers look for what is due; each find is then taken by its key"),
+                    across(
+                            "SELECT .* FROM tally_counter \\w+ LEFT JOIN .*",
+                            "the sweep looks for tallies that were not announced; each is then announced by its key"),
+                    across(
+                            "SELECT .* FROM ballot .*WHERE ballot.voter_id = .*",
+                            "\"my ballots\", a screen that decides nothing"),
+                    across(
+                            "\\(?SELECT .* FROM box FORCE INDEX .*(STRAIGHT_|LEFT )JOIN .*",
+                            "lists of a person's open votes; an invitee is then admitted by the key of each"),
+                    across(
+                            "SELECT .* FROM log_queue ORDER BY .*",
+                            "the one log takes the entries of all shards; they are deleted shard by shard"),
+                    across(
                             "SELECT .* FROM meeting_journal WHERE (member|holder)_id = .*|"
-                                    + "SELECT .* FROM sheet_(row|correction) WHERE voter_id = .*|SELECT .* FROM trustee .*WHERE trustee.user_id = .*"),
-                    "the download of a person's data",
-                    Pattern.compile("INSERT .*INTO voter_space .*"),
-                    "only narrows the search for pending votes; committed by each shard for itself",
-                    Pattern.compile(
-                            "SELECT .* FROM (box STRAIGHT_JOIN electorate|box FORCE INDEX \\(PRIMARY\\) WHERE(?!.*(?:UPDATE|SHARE))|tally_counter counter|result|ballot FORCE INDEX \\(PRIMARY\\) WHERE voter_id) .*proposal_id IN .*"),
-                    "the summaries of a list, and the phases of a meeting; they go to the shards of its votes",
-                    Pattern.compile("(UPDATE .*heartbeat SET|SELECT MIN.* FROM heartbeat).*"),
-                    "every shard has a heartbeat, and the oldest counts",
-                    Pattern.compile(
-                            "(DELETE .*FROM|SELECT \\w+ FROM) (inbox|idempotency_key) WHERE \\w+_at.*"),
-                    "the purge, a step at a time and committed by each shard for itself");
+                                    + "SELECT .* FROM sheet_(row|correction) WHERE voter_id = .*|SELECT .* FROM trustee .*WHERE trustee.user_id = .*",
+                            "the download of a person's data"),
+                    across(
+                            "INSERT .*INTO voter_space .*",
+                            "only narrows the search for pending votes; committed by each shard for itself"),
+                    across(
+                            "SELECT .* FROM (box STRAIGHT_JOIN electorate|box FORCE INDEX \\(PRIMARY\\) WHERE(?!.*(?:UPDATE|SHARE))|tally_counter counter|result|ballot FORCE INDEX \\(PRIMARY\\) WHERE voter_id) .*proposal_id IN .*",
+                            "the summaries of a list, and the phases of a meeting; they go to the shards of its votes"),
+                    across(
+                            "(UPDATE .*heartbeat SET|SELECT MIN.* FROM heartbeat).*",
+                            "every shard has a heartbeat, and the oldest counts"),
+                    across(
+                            "(DELETE .*FROM|SELECT \\w+ FROM) (inbox|idempotency_key) WHERE \\w+_at.*",
+                            "the purge, a step at a time and committed by each shard for itself"),
+                    across(
+                            "SELECT .* FROM auditor_link link LEFT JOIN box .*link\\.(secret_hash|space_id) .*",
+                            "an auditor's secret does not name its vote, and an admin lists the links of a space"),
+                    across(
+                            "SELECT .* FROM box WHERE state IN \\('CLOSED', 'CANCELED'\\) AND NOT rehearsal AND space_id = .*",
+                            "the votes of a space in the period of an audit"));
 
     private static final List<String> VOTE_PATH =
             List.of(
@@ -156,5 +167,9 @@ class ShardRoutes {
                 assertThat(Route.ballots(vtgate, shard)).as(shard).isPositive();
             }
         }
+    }
+
+    private static Map.Entry<Pattern, String> across(String statement, String reason) {
+        return Map.entry(Pattern.compile(statement), reason);
     }
 }

@@ -117,7 +117,11 @@ class MeetingCopies {
         MeetingRows.replace(connection, meeting, UncheckedJson.text(json, meeting));
         journal.update(connection, meeting, stored, carriedOver);
         for (VoteRecord step : new MeetingStepRecords(meeting).after(stored.loggedStepCount())) {
-            LogRecordRows.append(connection, step);
+            if (step.proposalId().equals(meeting.id())) {
+                LogRecordRows.append(connection, step);
+            } else {
+                LogRecordRows.appendAddendum(connection, meeting.id(), step);
+            }
         }
         return true;
     }

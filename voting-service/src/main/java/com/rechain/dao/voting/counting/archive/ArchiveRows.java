@@ -31,7 +31,7 @@ final class ArchiveRows {
     private static final String RECORDS =
             """
             SELECT record_hash, document FROM log_record
-            WHERE proposal_id = ? AND record_hash > ? ORDER BY record_hash LIMIT ?\
+            WHERE proposal_id = ? AND record_hash > ? AND kind <> 'ADDENDUM' ORDER BY record_hash LIMIT ?\
             """;
     // Excludes admitted invitees: they have an entry, but were frozen under their invitee id.
     private static final String MEMBERS =

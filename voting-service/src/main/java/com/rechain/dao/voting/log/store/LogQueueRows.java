@@ -46,12 +46,16 @@ public final class LogQueueRows {
 
     /** The statement of {@link #add}. */
     public static Sql adding(List<LogEntry> entries) {
+        return adding(entries.getFirst().proposalId(), entries);
+    }
+
+    /** Queues entries in the shard of {@code ownerId}, a vote or a meeting. */
+    static Sql adding(UUID ownerId, List<LogEntry> entries) {
         ByteBuffer bytes = ByteBuffer.allocate(entries.size() * (ID_LENGTH + HASH_LENGTH));
         for (LogEntry entry : entries) {
             bytes.put(Ids.toBytes(entry.proposalId())).put(HexFormat.of().parseHex(entry.hash()));
         }
-        return Sql.of(
-                ADD, ShardSlot.of(entries.getFirst().proposalId()), Ids.next(), bytes.array());
+        return Sql.of(ADD, ShardSlot.of(ownerId), Ids.next(), bytes.array());
     }
 
     /** The oldest rows. The rows of one proposal are in commit order. */

@@ -22,6 +22,9 @@ public final class LogRecordRows {
     private static final String DOCUMENT =
             "SELECT document FROM log_record WHERE proposal_id = ? AND kind = ?";
 
+    /** The value of the column {@code kind} for an addendum, which archives leave out. */
+    private static final String ADDENDUM = "ADDENDUM";
+
     private LogRecordRows() {}
 
     /**
@@ -29,12 +32,32 @@ public final class LogRecordRows {
      * the step that it records.
      */
     public static String append(Connection connection, VoteRecord record) throws SQLException {
+        return append(connection, record.proposalId(), record.kind().name(), record);
+    }
+
+    /**
+     * Like {@link #append}, for an addendum to a meeting's minutes. The log has it under an id of
+     * its own, but its rows are the meeting's, because a transaction must stay in one shard.
+     */
+    public static void appendAddendum(Connection connection, UUID meetingId, VoteRecord record)
+            throws SQLException {
+        append(connection, meetingId, ADDENDUM, record);
+    }
+
+    /** The texts of a meeting's addenda, unordered. */
+    public static List<String> addenda(Connection connection, UUID meetingId) throws SQLException {
+        return Sql.of(DOCUMENT, meetingId, ADDENDUM).list(connection, row -> row.getString(1));
+    }
+
+    private static String append(
+            Connection connection, UUID ownerId, String kind, VoteRecord record)
+            throws SQLException {
         byte[] salt = RandomBytes.next(16);
         String document = record.canonical(HexFormat.of().formatHex(salt));
         String hash = Sha256.hex(document);
-        Sql.of(ADD, record.proposalId(), HexFormat.of().parseHex(hash), record.kind(), document)
+        Sql.of(ADD, ownerId, HexFormat.of().parseHex(hash), kind, document).update(connection);
+        LogQueueRows.adding(ownerId, List.of(new LogEntry(record.proposalId(), hash)))
                 .update(connection);
-        LogQueueRows.add(connection, List.of(new LogEntry(record.proposalId(), hash)));
         return hash;
     }
 

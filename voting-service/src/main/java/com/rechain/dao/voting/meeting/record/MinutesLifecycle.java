@@ -11,7 +11,6 @@ import com.rechain.dao.tally.record.MeetingRecords;
 import com.rechain.dao.tally.record.VoteRecord;
 import com.rechain.dao.voting.box.meeting.MeetingFloorState;
 import com.rechain.dao.voting.box.meeting.MeetingFloors;
-import com.rechain.dao.voting.box.meeting.MeetingStepRecords;
 import com.rechain.dao.voting.log.store.LogRecordRows;
 import com.rechain.dao.voting.meeting.floor.OutcomeReporter;
 import com.rechain.dao.voting.meeting.vote.MeetingLogOrder;
@@ -73,13 +72,7 @@ class MinutesLifecycle {
         if (meeting.step(MeetingStep.StepKind.ADDENDUM).isEmpty()) {
             return List.of();
         }
-        return primary
-                .call(connection ->
-                        LogRecordRows.documents(
-                                connection,
-                                MeetingStepRecords.addendaId(meeting.id()),
-                                VoteRecord.Kind.MINUTES))
-                .stream()
+        return primary.call(connection -> LogRecordRows.addenda(connection, meeting.id())).stream()
                 .sorted(
                         Comparator.comparing(record ->
                                 Instant.parse(

@@ -13,7 +13,6 @@ import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.voting.box.BallotBoxes;
 import com.rechain.dao.voting.box.VoteChanges;
 import com.rechain.dao.voting.box.meeting.MeetingFloors;
-import com.rechain.dao.voting.box.meeting.MeetingStepRecords;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
 import java.util.Set;
@@ -106,7 +105,6 @@ class RehearsalEventHandler implements EventHandler {
         }
         UUID id = rehearsal.id();
         deleteByProposal("log_record", id);
-        deleteByProposal("log_record", MeetingStepRecords.addendaId(id));
         deleteByProposal("auditor_link", id);
         MEETING_TABLES.forEach(
                 table -> deleteAll("DELETE FROM " + table + " WHERE meeting_id = ? LIMIT ?", id));

@@ -2,6 +2,7 @@ package com.rechain.dao.voting.meeting.chair;
 
 import static com.rechain.dao.voting.meeting.sheet.Tellers.assertRefused;
 import static io.restassured.RestAssured.given;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.containsString;
@@ -10,9 +11,10 @@ import static org.hamcrest.Matchers.equalTo;
 
 import com.rechain.dao.platform.http.internal.InternalOnly;
 import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.platform.storage.sql.Sql;
+import com.rechain.dao.tally.json.Sha256;
 import com.rechain.dao.tally.json.StrictJson;
 import com.rechain.dao.tally.meeting.MeetingRules;
-import com.rechain.dao.tally.record.VoteRecord;
 import com.rechain.dao.tally.rules.Rules;
 import com.rechain.dao.tally.rules.SystemName;
 import com.rechain.dao.test.backing.SharedBacking;
@@ -20,6 +22,7 @@ import com.rechain.dao.test.fake.FakeProposalService;
 import com.rechain.dao.test.fake.FakeUserService;
 import com.rechain.dao.test.fake.MovableClock;
 import com.rechain.dao.voting.box.meeting.MeetingStepRecords;
+import com.rechain.dao.voting.log.store.LogRecordRows;
 import com.rechain.dao.voting.meeting.sheet.Tellers;
 import com.rechain.dao.voting.support.Hall;
 import com.rechain.dao.voting.support.Proposal;
@@ -136,12 +139,16 @@ class TakingBackIT {
         hall.post(hall.secretary, "/addenda", addendum)
                 .body("addenda", contains(containsString("Read Lind for Lint.")));
 
-        assertThat(
-                        Hall.logged(
-                                primary,
-                                MeetingStepRecords.addendaId(hall.meeting.id()),
-                                VoteRecord.Kind.MINUTES))
-                .hasSize(1);
+        // On shards, the transaction fails unless it stores the text under the meeting's id.
+        UUID id = hall.meeting.id();
+        List<String> stored = primary.call(connection -> LogRecordRows.addenda(connection, id));
+        assertThat(stored).hasSize(1);
+        Sql logged =
+                Sql.of(
+                        "SELECT proposal_id FROM log_entry WHERE lane = 0 AND proposal_id = ? AND record_hash = ?",
+                        MeetingStepRecords.addendaId(id),
+                        Sha256.of(stored.getFirst().getBytes(UTF_8)));
+        Votes.await(() -> logged.ids(primary).size() == 1);
         Tellers.verified(hall);
     }
 

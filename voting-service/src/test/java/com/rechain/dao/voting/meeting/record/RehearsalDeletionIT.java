@@ -9,7 +9,6 @@ import com.rechain.dao.test.contract.EventContract;
 import com.rechain.dao.test.fake.FakeProposalService;
 import com.rechain.dao.test.fake.FakeUserService;
 import com.rechain.dao.test.fake.MovableClock;
-import com.rechain.dao.voting.box.meeting.MeetingStepRecords;
 import com.rechain.dao.voting.support.Hall;
 import com.rechain.dao.voting.support.Proposal;
 import com.rechain.dao.voting.support.VoterClient;
@@ -63,7 +62,7 @@ class RehearsalDeletionIT {
         delete(hall);
         votes.dispatch("proposal.published.v1", vote.id(), publication);
 
-        for (UUID key : List.of(vote.id(), id, MeetingStepRecords.addendaId(id))) {
+        for (UUID key : List.of(vote.id(), id)) {
             assertThat(RehearsalEventHandler.VOTE_TABLES)
                     .allMatch(table -> rows(table, "proposal_id", key) == 0);
         }
