@@ -6,6 +6,7 @@ import com.rechain.dao.platform.domain.meeting.Meeting;
 import com.rechain.dao.platform.domain.meeting.MeetingState;
 import com.rechain.dao.platform.domain.proposalservice.MeetingsApi;
 import com.rechain.dao.platform.encoding.UncheckedJson;
+import com.rechain.dao.platform.problem.ProblemException;
 import com.rechain.dao.platform.runtime.failure.RetryLog;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.tally.record.VoteRecord;
@@ -34,6 +35,7 @@ class MeetingCopies {
     private final Set<UUID> fetching = ConcurrentHashMap.newKeySet();
     private final MeetingsApi meetings;
     private final NoticeJournalUpdater journal;
+    private final EarlierRecords earlier;
     private final Primary primary;
     private final Invalidations invalidations;
     private final ObjectMapper json;
@@ -41,11 +43,13 @@ class MeetingCopies {
     MeetingCopies(
             @RestClient MeetingsApi meetings,
             NoticeJournalUpdater journal,
+            EarlierRecords earlier,
             Primary primary,
             Invalidations invalidations,
             ObjectMapper json) {
         this.meetings = meetings;
         this.journal = journal;
+        this.earlier = earlier;
         this.primary = primary;
         this.invalidations = invalidations;
         this.json = json;
@@ -66,12 +70,12 @@ class MeetingCopies {
         return true;
     }
 
-    /** Like {@link #fetch}, but returns whether proposal-service answered instead of throwing. */
+    /** Like {@link #fetch}, but returns whether it has succeeded instead of throwing. */
     boolean tryFetch(UUID meetingId) {
         try {
             fetch(meetingId);
             return true;
-        } catch (ProcessingException | WebApplicationException e) {
+        } catch (ProcessingException | WebApplicationException | ProblemException e) {
             RetryLog.failedTo("fetch meeting " + meetingId, LOG, e);
             return false;
         }
@@ -102,6 +106,8 @@ class MeetingCopies {
         if (has(meeting.id(), meeting.version())) {
             return;
         }
+        // The next step, such as a repeated vote, must follow the end of the votes before it.
+        earlier.awaitEnds(meeting.votes().stream().filter(vote -> vote.outcome() != null).toList());
         List<JournalEntry> carriedOver = journal.carriedOver(meeting);
         if (primary.transact(connection -> store(connection, meeting, carriedOver))) {
             invalidations.now(List.of(MeetingFloors.tag(meeting.id())));

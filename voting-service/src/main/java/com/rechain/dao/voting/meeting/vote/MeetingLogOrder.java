@@ -7,17 +7,14 @@ import com.rechain.dao.platform.domain.meeting.MeetingPart;
 import com.rechain.dao.platform.domain.meeting.MeetingStep;
 import com.rechain.dao.platform.domain.meeting.MeetingVote;
 import com.rechain.dao.platform.domain.proposalservice.ProposalPublished;
-import com.rechain.dao.platform.problem.ProblemException;
 import com.rechain.dao.platform.storage.sql.Primary;
-import com.rechain.dao.tally.record.VoteRecord;
-import com.rechain.dao.voting.VotingProblem;
 import com.rechain.dao.voting.box.BoxCancellation;
 import com.rechain.dao.voting.box.BoxRows;
 import com.rechain.dao.voting.box.BoxState;
 import com.rechain.dao.voting.box.VoteChanges;
 import com.rechain.dao.voting.box.kind.PublicationOrder;
+import com.rechain.dao.voting.box.meeting.EarlierRecords;
 import com.rechain.dao.voting.box.meeting.MeetingFloors;
-import com.rechain.dao.voting.log.store.LogPositionWaiter;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
 import java.util.Objects;
@@ -35,13 +32,13 @@ import java.util.UUID;
 @ApplicationScoped
 public class MeetingLogOrder implements PublicationOrder {
     private final MeetingFloors floors;
-    private final LogPositionWaiter log;
+    private final EarlierRecords log;
     private final Primary primary;
     private final Invalidations invalidations;
 
     MeetingLogOrder(
             MeetingFloors floors,
-            LogPositionWaiter log,
+            EarlierRecords log,
             Primary primary,
             Invalidations invalidations) {
         this.floors = floors;
@@ -65,7 +62,7 @@ public class MeetingLogOrder implements PublicationOrder {
             UUID voteId = published.proposalId();
             beforePublishing(
                     floors.findWithVote(part.meetingId(), voteId)
-                            .orElseThrow(MeetingLogOrder::notLoggedYet),
+                            .orElseThrow(EarlierRecords::notLoggedYet),
                     voteId);
         }
     }
@@ -86,7 +83,7 @@ public class MeetingLogOrder implements PublicationOrder {
                         .flatMap(id -> meeting.vote(id).stream())
                         .toList();
         endAll(earlier);
-        awaitPositions(meeting.id(), VoteRecord.Kind.OPENED);
+        log.awaitOpenings(meeting.id());
     }
 
     public void beforeMinutes(Meeting meeting) {
@@ -101,37 +98,22 @@ public class MeetingLogOrder implements PublicationOrder {
         votes.stream()
                 .filter(vote -> MeetingVote.CANCELED.equals(vote.outcome()))
                 .forEach(this::cancelBox);
-        votes.forEach(vote ->
-                awaitPositions(
-                        vote.proposalId(), VoteRecord.Kind.RESULT, VoteRecord.Kind.CANCELED));
+        log.awaitEnds(votes);
     }
 
     private void cancelBox(MeetingVote vote) {
         UUID proposalId = vote.proposalId();
         BoxState state =
                 primary.call(connection -> BoxRows.status(connection, proposalId))
-                        .orElseThrow(MeetingLogOrder::notLoggedYet)
+                        .orElseThrow(EarlierRecords::notLoggedYet)
                         .state();
         if (state == BoxState.CANCELED || state == BoxState.CLOSED) {
             return;
         }
         // An older proposal-service sends the canceling account only in its event.
-        UUID by = Optional.ofNullable(vote.canceledBy()).orElseThrow(MeetingLogOrder::notLoggedYet);
+        UUID by = Optional.ofNullable(vote.canceledBy()).orElseThrow(EarlierRecords::notLoggedYet);
         if (primary.transact(connection -> BoxCancellation.cancel(connection, proposalId, by))) {
             invalidations.now(List.of(VoteChanges.tag(proposalId)));
         }
-    }
-
-    private void awaitPositions(UUID id, VoteRecord.Kind... kinds) {
-        if (!log.awaitPositions(
-                id, List.of(kinds), () -> invalidations.now(List.of(VoteChanges.tag(id))))) {
-            throw notLoggedYet();
-        }
-    }
-
-    private static ProblemException notLoggedYet() {
-        return new ProblemException(
-                VotingProblem.unavailable(
-                        "An earlier step of the meeting is not in the public log yet. Try again."));
     }
 }
