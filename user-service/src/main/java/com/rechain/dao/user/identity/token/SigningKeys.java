@@ -70,11 +70,12 @@ public class SigningKeys implements VerificationKeys {
             every = "${dao.tokens.check-every:15s}",
             delayed = "${dao.tokens.check-every:15s}",
             concurrentExecution = ConcurrentExecution.SKIP)
-    void check() {
+    synchronized void check() {
         List<KeyTimes> known = QuarkusTransaction.requiringNew().call(this::times);
         RotationPlan plan = RotationPlan.at(clock.instant(), known, config);
         if (plan.nextActivatesAt().isPresent() || !plan.retired().isEmpty()) {
-            QuarkusTransaction.requiringNew().run(this::rotateWhenDue);
+            Optional<KeyPair> pair = plan.nextActivatesAt().map(_ -> newPair());
+            QuarkusTransaction.requiringNew().run(() -> rotateWhenDue(pair));
         }
         reload();
     }
@@ -86,9 +87,11 @@ public class SigningKeys implements VerificationKeys {
      * @return the id of the new key
      */
     public String rotate() {
+        KeyPair pair = newPair();
         String kid =
                 QuarkusTransaction.requiringNew()
-                        .call(() -> addLocked(clock.instant().plus(config.promptPrepublish())));
+                        .call(() ->
+                                addLocked(pair, clock.instant().plus(config.promptPrepublish())));
         reload();
         LOG.infof(
                 "Rotated the signing keys; new access tokens are signed with key %s after %s",
@@ -103,7 +106,8 @@ public class SigningKeys implements VerificationKeys {
      * @return the id of the new key
      */
     public String replaceCompromised() {
-        String kid = QuarkusTransaction.requiringNew().call(this::revokeAll);
+        KeyPair pair = newPair();
+        String kid = QuarkusTransaction.requiringNew().call(() -> revokeAll(pair));
         reload();
         LOG.warnf(
                 "Revoked all signing keys; key %s signs the new access tokens, and clients have to refresh theirs",
@@ -134,28 +138,32 @@ public class SigningKeys implements VerificationKeys {
         return keys.listAll().stream().map(SigningKey::times).toList();
     }
 
-    private void rotateWhenDue() {
+    /** Call it before taking the lock: it can take longer than other instances wait for that. */
+    private KeyPair newPair() {
+        return KeyPairs.generate(config.keyBits());
+    }
+
+    private void rotateWhenDue(Optional<KeyPair> pair) {
         keys.lockRotation();
         // Checked again under the lock: another instance may have rotated the keys meanwhile.
         RotationPlan plan = RotationPlan.at(clock.instant(), times(), config);
         plan.retired().forEach(keys::deleteById);
-        plan.nextActivatesAt().ifPresent(this::add);
+        pair.ifPresent(next -> plan.nextActivatesAt().ifPresent(at -> add(next, at)));
     }
 
-    private String addLocked(Instant activatesAt) {
+    private String addLocked(KeyPair pair, Instant activatesAt) {
         keys.lockRotation();
-        return add(activatesAt);
+        return add(pair, activatesAt);
     }
 
-    private String revokeAll() {
+    private String revokeAll(KeyPair pair) {
         keys.lockRotation();
         Instant now = clock.instant();
         keys.listAll().forEach(key -> key.revoke(now));
-        return add(now);
+        return add(pair, now);
     }
 
-    private String add(Instant activatesAt) {
-        KeyPair pair = KeyPairs.generate(config.keyBits());
+    private String add(KeyPair pair, Instant activatesAt) {
         String kid = KeyPairs.kid(pair.getPublic());
         keys.persist(
                 new SigningKey(
