@@ -1,11 +1,9 @@
 package com.rechain.dao.voting.box.meeting;
 
-import com.rechain.dao.platform.cache.Invalidations;
 import com.rechain.dao.platform.domain.meeting.MeetingVote;
 import com.rechain.dao.platform.problem.ProblemException;
 import com.rechain.dao.tally.record.VoteRecord;
 import com.rechain.dao.voting.VotingProblem;
-import com.rechain.dao.voting.box.VoteChanges;
 import com.rechain.dao.voting.log.store.LogPositionWaiter;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
@@ -20,11 +18,9 @@ import java.util.UUID;
 @ApplicationScoped
 public class EarlierRecords {
     private final LogPositionWaiter log;
-    private final Invalidations invalidations;
 
-    EarlierRecords(LogPositionWaiter log, Invalidations invalidations) {
+    EarlierRecords(LogPositionWaiter log) {
         this.log = log;
-        this.invalidations = invalidations;
     }
 
     /** Waits for the results and cancellations of these votes. */
@@ -45,8 +41,7 @@ public class EarlierRecords {
     }
 
     private void await(UUID id, VoteRecord.Kind... kinds) {
-        if (!log.awaitPositions(
-                id, List.of(kinds), () -> invalidations.now(List.of(VoteChanges.tag(id))))) {
+        if (!log.awaitPositions(id, List.of(kinds))) {
             throw notLoggedYet();
         }
     }

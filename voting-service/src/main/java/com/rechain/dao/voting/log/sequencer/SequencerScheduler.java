@@ -9,6 +9,7 @@ import com.rechain.dao.platform.runtime.failure.RetryLog;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.voting.log.LogResource;
 import com.rechain.dao.voting.log.LogSigner;
+import com.rechain.dao.voting.log.store.LogPositionWaiter;
 import com.rechain.dao.voting.log.store.LogQueueRows;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.quarkus.runtime.ShutdownEvent;
@@ -70,7 +71,8 @@ public class SequencerScheduler {
         isDue = work.watch("log", _ -> List.of(LogQueueRows.any()));
         this.primary = primary;
         caches.observe((tag, _) -> {
-            if (Tags.kind(tag).equals(VOTE_TAG)) {
+            String kind = Tags.kind(tag);
+            if (kind.equals(VOTE_TAG) || kind.equals(LogPositionWaiter.WAITING_TAG)) {
                 stepRequested.set(true);
             }
         });

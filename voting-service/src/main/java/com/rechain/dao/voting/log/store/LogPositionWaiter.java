@@ -1,6 +1,8 @@
 package com.rechain.dao.voting.log.store;
 
 import com.rechain.dao.platform.background.event.outbox.OutboxConfig;
+import com.rechain.dao.platform.cache.Invalidations;
+import com.rechain.dao.platform.cache.spec.Tags;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.tally.json.Sha256;
 import com.rechain.dao.tally.log.LogEntry;
@@ -20,29 +22,32 @@ import java.util.concurrent.locks.LockSupport;
  */
 @ApplicationScoped
 public class LogPositionWaiter {
+    /** The kind of cache tag that is announced to wake the sequencers. */
+    public static final String WAITING_TAG = "log-waiting";
+
     private static final Duration PAUSE = Duration.ofMillis(50);
     private static final int MAX_ATTEMPTS = 60;
 
     private final Primary primary;
+    private final Invalidations invalidations;
     private final boolean isSharded;
 
     @Inject
-    LogPositionWaiter(Primary primary, OutboxConfig outbox) {
-        this(primary, outbox.relays() > 1);
+    LogPositionWaiter(Primary primary, Invalidations invalidations, OutboxConfig outbox) {
+        this(primary, invalidations, outbox.relays() > 1);
     }
 
-    LogPositionWaiter(Primary primary, boolean isSharded) {
+    LogPositionWaiter(Primary primary, Invalidations invalidations, boolean isSharded) {
         this.primary = primary;
+        this.invalidations = invalidations;
         this.isSharded = isSharded;
     }
 
     /**
      * Waits up to three seconds until the stored records of these kinds have positions in the log.
      * Returns true if they do, or if there is only one shard.
-     *
-     * @param wakeSequencer runs once before waiting
      */
-    public boolean awaitPositions(UUID id, List<VoteRecord.Kind> kinds, Runnable wakeSequencer) {
+    public boolean awaitPositions(UUID id, List<VoteRecord.Kind> kinds) {
         if (!isSharded) {
             return true;
         }
@@ -59,7 +64,7 @@ public class LogPositionWaiter {
                 return true;
             }
             if (tried == 0) {
-                wakeSequencer.run();
+                invalidations.now(List.of(Tags.of(WAITING_TAG, id)));
             }
             LockSupport.parkNanos(PAUSE.toNanos());
         }

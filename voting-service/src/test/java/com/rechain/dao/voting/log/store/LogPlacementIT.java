@@ -3,6 +3,7 @@ package com.rechain.dao.voting.log.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.rechain.dao.platform.id.Ids;
+import com.rechain.dao.platform.cache.Invalidations;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.tally.record.MeetingRecords;
 import com.rechain.dao.tally.record.VoteRecord;
@@ -17,12 +18,13 @@ import org.junit.jupiter.api.Test;
 @QuarkusTest
 class LogPlacementIT {
     @Inject Primary primary;
+    @Inject Invalidations invalidations;
 
     @Test
     void onShardsItReturnsOnlyOnceTheRecordHasItsPosition() {
         UUID id = Ids.next();
         List<VoteRecord.Kind> kinds = List.of(VoteRecord.Kind.RESULT, VoteRecord.Kind.CANCELED);
-        LogPositionWaiter placement = new LogPositionWaiter(primary, true);
+        LogPositionWaiter placement = new LogPositionWaiter(primary, invalidations, true);
         primary.transact(
                 connection -> LogRecordRows.append(connection, MeetingRecords.canceled(id, null)));
         var entry =
@@ -30,7 +32,7 @@ class LogPlacementIT {
                                 LogRecordRows.find(connection, id, VoteRecord.Kind.CANCELED))
                         .orElseThrow();
 
-        Votes.await(() -> placement.awaitPositions(id, kinds, () -> {}));
+        Votes.await(() -> placement.awaitPositions(id, kinds));
 
         Optional<Long> position =
                 primary.call(connection -> LogEntryRows.position(connection, entry));
