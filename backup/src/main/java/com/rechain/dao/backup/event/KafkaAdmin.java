@@ -15,6 +15,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.clients.admin.ConsumerGroupDescription;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -29,7 +30,10 @@ final class KafkaAdmin implements AutoCloseable {
     private final Admin admin;
 
     KafkaAdmin(Map<String, Object> settings) {
-        this.admin = Admin.create(settings);
+        Map<String, Object> all = new HashMap<>(settings);
+        // By default, it retries without a pause while no broker answers.
+        all.putIfAbsent(AdminClientConfig.METADATA_RECOVERY_STRATEGY_CONFIG, "none");
+        this.admin = Admin.create(all);
     }
 
     /** The partitions of the given topics. Topics that do not exist are ignored. */

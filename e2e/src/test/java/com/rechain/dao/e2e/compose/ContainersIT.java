@@ -85,6 +85,13 @@ class ContainersIT {
                 .isEmpty();
     }
 
+    @Test
+    void waitingForAServerDoesNotFloodTheLog() {
+        assertThat(ComposeStack.get().log().stream().filter(line -> !line.startsWith("kafka-1")))
+                .anyMatch(line -> line.startsWith("create-topics"))
+                .hasSizeLessThan(5_000);
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"check-public-url", "voting-service"})
     void aPublicUrlWithAPathIsRefused(String service) {

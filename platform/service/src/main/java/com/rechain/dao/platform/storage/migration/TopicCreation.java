@@ -31,6 +31,9 @@ final class TopicCreation {
                         Map.of(
                                 AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG,
                                 brokers,
+                                // By default, it retries without a pause while no broker answers.
+                                AdminClientConfig.METADATA_RECOVERY_STRATEGY_CONFIG,
+                                "none",
                                 AdminClientConfig.DEFAULT_API_TIMEOUT_MS_CONFIG,
                                 Math.toIntExact(OutageLog.START_TIME.toMillis())))) {
             kafka.createTopics(topics).values().forEach(TopicCreation::await);
