@@ -2,8 +2,8 @@ package com.rechain.dao.voting.log.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.platform.cache.Invalidations;
+import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.tally.record.MeetingRecords;
 import com.rechain.dao.tally.record.VoteRecord;
