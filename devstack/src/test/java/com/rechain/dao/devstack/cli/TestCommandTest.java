@@ -307,6 +307,18 @@ class TestCommandTest {
     }
 
     @Test
+    void theRowsOfTheLabCountAsTests() throws Exception {
+        Files.createDirectories(root.resolve("perf/artillery"));
+        // The first program that writes to the log of the lab.
+        program("npm", "#!/bin/sh\necho '| a | k6 | passed |\n| b | k6 | FAILED |'\nexit 1");
+
+        Run run = test("--lab");
+
+        assertThat(run.output()).contains("lab: b with k6");
+        assertThat(run.verdict()).isEqualTo("FAILED: 1 passed, 1 failed");
+    }
+
+    @Test
     void optionsForMavenGoToMaven() throws Exception {
         assertThat(test("-pl", "tally").output()).contains("a line of Maven");
         assertThat(bin.resolve("runs"))
