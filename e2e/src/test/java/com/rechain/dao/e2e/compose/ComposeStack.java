@@ -111,6 +111,13 @@ public final class ComposeStack {
         return DOCKER.run("exec", container, "bash", "-c", script).equals("yes");
     }
 
+    /** The metrics of a container, in the text format of Prometheus. */
+    String metrics(String container) {
+        String script =
+                "exec 3<>/dev/tcp/127.0.0.1/9000; printf 'GET /q/metrics HTTP/1.0\\r\\n\\r\\n' >&3; cat <&3";
+        return DOCKER.run("exec", container, "bash", "-c", script);
+    }
+
     void stop(String service) {
         compose.run("stop", "-t", "10", service);
     }
