@@ -43,6 +43,12 @@ class VisitBudgetIT {
     private static final double PAGES = 20;
     private static final double COMMENTS = ROUNDS_OF_A_TAB / 25.0;
 
+    /**
+     * The gateway serves vote summaries for a second even if they are outdated, and then fetches
+     * them again. So a shorter time without a fetch does not show that the set-up has settled.
+     */
+    private static final Duration LONGER_THAN_FIGURES_LAG = Duration.ofSeconds(2);
+
     private static Map<String, List<List<String>>> script;
     private static Club club;
 
@@ -62,10 +68,10 @@ class VisitBudgetIT {
 
     @Test
     void aPageTakesTwoRequestsOfWhichOneReachesAService() {
-        // Until another member's visits have filled the memory, and the set-up is long enough ago.
-        Waiting.until(
-                () -> tab(club.member(0)),
-                counts -> counts.equals(tab(club.member(0))) && counts.reaching() <= 1.1 * PAGES);
+        Waiting.untilSteady(
+                LONGER_THAN_FIGURES_LAG,
+                () -> fetchedForTheSpace(club.member(0)),
+                fetched -> fetched == 0);
 
         Counts first = tab(club.member(1));
 
@@ -127,6 +133,17 @@ class VisitBudgetIT {
         for (Future<Reply> answer : answers) {
             answer.get().orFail();
         }
+    }
+
+    /** How many parts the gateway fetches for the pages of the space and of its two votes. */
+    private long fetchedForTheSpace(SignedIn member) {
+        long before = PageParts.fetchedBy(gateway);
+        for (String step : List.of("space", "proposal", "result")) {
+            lines(step, false).stream()
+                    .filter(line -> line.contains("/pages/"))
+                    .forEach(line -> member.api().get(club.path(line, step)).orFail());
+        }
+        return PageParts.fetchedBy(gateway) - before;
     }
 
     /**

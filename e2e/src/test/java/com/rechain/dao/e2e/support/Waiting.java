@@ -16,9 +16,15 @@ public final class Waiting {
      * count as "not yet"; a timeout names the last one.
      */
     public static <T> T until(Supplier<T> source, Predicate<T> wanted) {
+        return untilSteady(Duration.ZERO, source, wanted);
+    }
+
+    /** Like {@link #until}, but every value must have been accepted for this long. */
+    public static <T> T untilSteady(Duration span, Supplier<T> source, Predicate<T> wanted) {
         AtomicReference<RuntimeException> last = new AtomicReference<>();
         try {
             return Awaitility.await()
+                    .during(span)
                     .atMost(Duration.ofMinutes(2))
                     .pollInterval(Duration.ofMillis(50))
                     .ignoreExceptions()
